@@ -35,6 +35,3 @@ test('a view comes back from its address', () => {
   assert.deepEqual(read(address(view)), view);
   assert.equal(address(read('')), '/');
 });
-
-test('a size just below the next unit has no exponent', () => {
-});

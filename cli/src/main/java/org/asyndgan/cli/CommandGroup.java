@@ -54,10 +54,7 @@ record CommandGroup(String heading, List<Entry> entries) {
                             new Entry(ReplayCommand.class, "verify a run from its log"),
                             new Entry(DeadLettersCommand.class, "list rejected records"),
                             new Entry(EraseCommand.class, "delete what it holds of a site"))),
-            new CommandGroup(
-                    "Tools",
-                    List.of(
-                            new Entry(ExportCommand.class, "write weights as safetensors"))));
+            new CommandGroup("Tools", List.of(new Entry(ExportCommand.class, "write weights as safetensors"))));
 
     String render() {
         return entries.stream()

@@ -160,8 +160,7 @@ final class Authority {
     private static CodedException invalid(Path file, String why, Exception cause) {
         return new CodedException(
                 ErrorCode.AUTHORITY_INVALID,
-                "The CA file " + file + " " + why
-                        + ". Restore the folder authority from a backup.",
+                "The CA file " + file + " " + why + ". Restore the folder authority from a backup.",
                 cause);
     }
 

@@ -123,7 +123,9 @@ class LocalRunIT {
         tiny.train("second", "--no-baselines", "--accept=all", "--no-live");
 
         RunFolder second = RunFolder.existing(tiny.runs(), "second");
-        assertThat(scoresIn(second.path())).extracting(uNet -> uNet.get("name").asText()).containsExactly("synthetic", "final");
+        assertThat(scoresIn(second.path()))
+                .extracting(uNet -> uNet.get("name").asText())
+                .containsExactly("synthetic", "final");
         assertThatATrainerWritesItsResultsAlsoAfterARestart(second);
         TinyTraining.succeed("replay", "second", "--runs=" + tiny.runs());
     }
@@ -132,7 +134,7 @@ class LocalRunIT {
     void exportsTheAverageWithTheSitesCodes() throws IOException {
         Path file = folder.resolve("average.safetensors");
 
-        TinyTraining.succeed("export",  "--state=" + first.stateOf("generator"), "--out=" + file);
+        TinyTraining.succeed("export", "--state=" + first.stateOf("generator"), "--out=" + file);
 
         assertThat(NetworkFile.read(file).metadata()).containsKeys("site-code.mercy", "site-code.north");
     }
@@ -151,20 +153,19 @@ class LocalRunIT {
             TinyTraining.succeed(segment);
 
             assertThat(state.resolve("synthetic/README.md")).exists();
-Path model = state.resolve("final.safetensors");
-var weights = NetworkFile.read(model).tensors();
-assertThat(state.resolve("network.safetensors")).exists();
+            Path model = state.resolve("final.safetensors");
+            var weights = NetworkFile.read(model).tensors();
+            assertThat(state.resolve("network.safetensors")).exists();
 
-Files.delete(model);
-TinyTraining.succeed(segment);
+            Files.delete(model);
+            TinyTraining.succeed(segment);
 
-assertThat(NetworkFile.read(model).tensors()).isEqualTo(weights);
+            assertThat(NetworkFile.read(model).tensors()).isEqualTo(weights);
         }
     }
 
     private static JsonNode scoresIn(Path run) throws IOException {
-return new ObjectMapper().readTree(run.resolve("report.json").toFile())
-                .get("scores");
+        return new ObjectMapper().readTree(run.resolve("report.json").toFile()).get("scores");
     }
 
     private static String[] resume(String flag) {

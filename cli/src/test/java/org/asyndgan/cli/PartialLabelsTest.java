@@ -261,8 +261,7 @@ class PartialLabelsTest {
         open("3=ignore,2=unlabelled-in-" + host);
         var scorer = new SegmentationScorer(Map.of("liver", Set.of(LIVER), "spleen", Set.of(SPLEEN)), 2);
 
-        scorer.add(
-                "p", firstCase().classes(classes), firstCase().unlabelled(classes), truth);
+        scorer.add("p", firstCase().classes(classes), firstCase().unlabelled(classes), truth);
 
         assertThat(scorer.score().dice()).isEqualTo(1);
         assertThat(scorer.score().classes().get("spleen").dice()).isNaN();

@@ -28,8 +28,10 @@ public record TinyTraining(Path folder) {
                 run.write(site, index);
             }
         }
-        Files.writeString(folder.resolve("small.json"), "{\"draft\": {\"size\": 16}, \"batchSize\": 2,"
-+ " \"generator\": {\"width\": 4}, \"discriminator\": {\"width\": 4}, \"segmentation\": {\"width\": 4}}");
+        Files.writeString(
+                folder.resolve("small.json"),
+                "{\"draft\": {\"size\": 16}, \"batchSize\": 2,"
+                        + " \"generator\": {\"width\": 4}, \"discriminator\": {\"width\": 4}, \"segmentation\": {\"width\": 4}}");
         return run;
     }
 

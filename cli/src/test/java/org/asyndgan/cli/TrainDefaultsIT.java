@@ -46,10 +46,13 @@ class TrainDefaultsIT {
                 .containsEntry("deadline", 0.0);
         JsonNode report = new ObjectMapper()
                 .readTree(folder.resolve("runs/defaults/report.json").toFile());
-        assertThat(report.get("scores")).extracting(uNet -> uNet.get("name").asText()).containsExactly("synthetic", "final", "real-all");
+        assertThat(report.get("scores"))
+                .extracting(uNet -> uNet.get("name").asText())
+                .containsExactly("synthetic", "final", "real-all");
         assertThat(NnUNetIntegrity.verify(folder.resolve("runs/defaults/synthetic")))
                 .hasSize(3);
-        assertThat(Files.readString(folder.resolve("runs/defaults/synthetic/README.md"))).contains( "planned share", "50.0 %");
+        assertThat(Files.readString(folder.resolve("runs/defaults/synthetic/README.md")))
+                .contains("planned share", "50.0 %");
 
         RunFolder run = RunFolder.existing(folder.resolve("runs"), "defaults");
         Path dataset = run.path().resolve("synthetic");

@@ -222,8 +222,9 @@ class FederationTest {
         List.of("ours", "other")
                 .forEach(name -> Authority.in(folder.resolve(name), () -> Authority.create(name, Instant.now())));
         Path certificate = folder.resolve("ours/authority/certificate.pem");
-        
-assertThatThrownBy(() -> Authority.read(certificate, folder.resolve("other/authority/key.pem"))).hasMessageContainingAll("does not match", "(ADG-662)");
+
+        assertThatThrownBy(() -> Authority.read(certificate, folder.resolve("other/authority/key.pem")))
+                .hasMessageContainingAll("does not match", "(ADG-662)");
     }
 
     @Test
@@ -234,8 +235,7 @@ assertThatThrownBy(() -> Authority.read(certificate, folder.resolve("other/autho
         Path key = pem("PRIVATE KEY", server.getKey("key", password).getEncoded());
         Path fresh = folder.resolve("fresh");
 
-        assertThatThrownBy(() -> Authority.read(certificate, key))
-                .hasMessageContainingAll("CA:TRUE", "ADG-662");
+        assertThatThrownBy(() -> Authority.read(certificate, key)).hasMessageContainingAll("CA:TRUE", "ADG-662");
         assertThatThrownBy(() -> new Federation(fresh, ADDRESSES, List.of(MERCY), Duration.ofDays(3651)))
                 .hasMessageContainingAll("--valid-days", "ADG-662");
     }

@@ -34,7 +34,7 @@ import picocli.CommandLine.Spec;
         description = {
             "Writes the weights of a generator, a site's discriminator or a segmentation network as safetensors.",
             "A generator's weights are the moving average that generates the data set.",
-"It uses PyTorch's layouts, and for the paper's networks the names of the reference implementation."
+            "It uses PyTorch's layouts, and for the paper's networks the names of the reference implementation."
         },
         footer = "  ./asyndgan export --state state/nuclei/generator --out generator.safetensors")
 public final class ExportCommand implements Runnable {

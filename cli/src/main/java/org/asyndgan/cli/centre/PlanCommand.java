@@ -74,9 +74,12 @@ public final class PlanCommand implements Callable<Integer> {
         int denoisers = RunPlanner.denoisers(run, data);
         RunPlanner.requireDenoiser(run, denoisers);
         out.println(RunPlanner.describeStages(run, denoisers));
-long images = data.trainingImages();
-long samples = run.samples(run.asksForVolumes() ? images : images * run.image().views());
-out.println("Data set: about " + samples + " synthetic images for " + images + " real ones, " + (long) Math.ceil(samples * run.bytesPerSample() / 0x1p20) + " MiB; choose another size with --generator-samples");
+        long images = data.trainingImages();
+        long samples =
+                run.samples(run.asksForVolumes() ? images : images * run.image().views());
+        out.println("Data set: about " + samples + " synthetic images for " + images + " real ones, "
+                + (long) Math.ceil(samples * run.bytesPerSample() / 0x1p20)
+                + " MiB; choose another size with --generator-samples");
         if (found.stream().anyMatch(Warning::spoilsScores)) {
             out.println(
                     "A site that corrects its data sends a new profile. It passes any --label-map, without the prefix SITE:, to both inspect and site.");

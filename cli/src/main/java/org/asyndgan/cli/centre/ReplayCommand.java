@@ -52,12 +52,10 @@ public final class ReplayCommand implements Callable<Integer> {
         LogFile.anywhere();
         if (!local.isGiven()) {
             GeneratorReplay.run(
-                    flags.arguments(),
-                    fromSnapshot,
-                    spec.commandLine().getOut()::println);
+                    flags.arguments(), fromSnapshot, spec.commandLine().getOut()::println);
             return 0;
         }
-        if (flags.isGiven(ComputeThreads.PROPERTY) ) {
+        if (flags.isGiven(ComputeThreads.PROPERTY)) {
             throw new ParameterException(
                     spec.commandLine(),
                     "Run " + local.name

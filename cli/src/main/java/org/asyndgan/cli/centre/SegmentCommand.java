@@ -1,15 +1,10 @@
 package org.asyndgan.cli.centre;
 
-import org.asyndgan.cli.dataset.SyntheticFolder;
-import org.asyndgan.segmentation.algorithm.DatasetValidation;
-import org.asyndgan.segmentation.algorithm.SampleFile;
-import org.asyndgan.protocol.RunSettings;
-import java.util.List;
-import org.slf4j.LoggerFactory;
-import org.slf4j.Logger;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import org.asyndgan.cli.dataset.SyntheticFolder;
 import org.asyndgan.cli.option.MainOptions;
 import org.asyndgan.cli.option.WorkerFlags;
 import org.asyndgan.cli.plan.RunFolder;
@@ -17,7 +12,10 @@ import org.asyndgan.cli.progress.LogFile;
 import org.asyndgan.cli.progress.Screen;
 import org.asyndgan.imaging.volume.Listing;
 import org.asyndgan.nn.backend.Engine;
+import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.runtime.checkpoint.NetworkFile;
+import org.asyndgan.segmentation.algorithm.DatasetValidation;
+import org.asyndgan.segmentation.algorithm.SampleFile;
 import org.asyndgan.segmentation.prediction.MaskLegend;
 import org.asyndgan.segmentation.prediction.PictureScale;
 import org.asyndgan.segmentation.prediction.Prediction;
@@ -25,6 +23,8 @@ import org.asyndgan.segmentation.worker.SegmentationTrainer;
 import org.asyndgan.segmentation.worker.SegmenterProperties;
 import org.asyndgan.unet.ModelFiles;
 import org.asyndgan.unet.TrainingSet;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -43,13 +43,13 @@ import picocli.CommandLine.Spec;
             "  ./asyndgan segment --kit kits/segmenter --run nuclei",
             "  ./asyndgan segment --predict new-images --weights runs/demo --out masks"
         })
-@MainOptions({"--kit", "--run",  "--predict", "--weights", "--out"})
+@MainOptions({"--kit", "--run", "--predict", "--weights", "--out"})
 public final class SegmentCommand implements Callable<Integer> {
 
     private static final Logger LOG = LoggerFactory.getLogger(SegmentCommand.class);
 
-@Spec
-private CommandSpec spec;
+    @Spec
+    private CommandSpec spec;
 
     @Option(
             names = "--predict",
@@ -96,7 +96,8 @@ private CommandSpec spec;
                     spec.commandLine(),
                     "--weights, --out, --overwrite and --scale require --predict. Add --predict DIR, or remove them to train.");
         }
-        return SegmentationTrainer.run(flags.start(), skipsDataset ? Optional.empty() : Optional.of(SegmentCommand::writeDataset));
+        return SegmentationTrainer.run(
+                flags.start(), skipsDataset ? Optional.empty() : Optional.of(SegmentCommand::writeDataset));
     }
 
     /** Writes the data set beside the trainer's networks, or updates the verdict in its data card. */

@@ -288,7 +288,7 @@ public record DataCard(
         return scores.stream()
                 .sorted(Comparator.comparingDouble(UNetScore::dice).reversed())
                 .map(uNet -> "| " + trainedOn(uNet.trainedOn()) + " | " + uNet.samples() + " | "
-                        + TextTable.decimal(uNet.dice(), 3)  + " |")
+                        + TextTable.decimal(uNet.dice(), 3) + " |")
                 .collect(Collectors.joining(
                         "\n",
                         """

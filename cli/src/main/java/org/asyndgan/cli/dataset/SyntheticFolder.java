@@ -583,8 +583,8 @@ public record SyntheticFolder(Path path) {
         if (bytes > free) {
             throw new CodedException(
                     ErrorCode.DATASET_NOT_WRITTEN,
-                    "The synthetic data set takes up to " + (bytes >> 20) + " MiB, and the disk of " + path
-                            + " has " + (free >> 20) + " MiB available. Free up space and try again.");
+                    "The synthetic data set takes up to " + (bytes >> 20) + " MiB, and the disk of " + path + " has "
+                            + (free >> 20) + " MiB available. Free up space and try again.");
         }
     }
 

@@ -49,7 +49,7 @@ public final class RunFlags {
     /** Settings that are computed or rarely changed, and have no flag in any command. */
     static final List<String> ONLY_IN_RUN_FILE = List.of(
             "batchSize",
-"learningRate",
+            "learningRate",
             "loss",
             "weighting",
             "image.patch",
@@ -65,20 +65,20 @@ public final class RunFlags {
             "draft.size",
             "draft.pretrained",
             "generator.width",
-"generator.siteCode",
-"generator.blocks",
+            "generator.siteCode",
+            "generator.blocks",
             "generator.dropout",
             "generator.kind",
             "generator.seesMask",
             "generator.averaging",
             "discriminator.kind",
             "discriminator.width",
-"discriminator.layers",
+            "discriminator.layers",
             "discriminator.learningRate",
             "discriminator.augmented",
             "discriminator.totalWeight",
             "segmentation.width",
-"segmentation.depth",
+            "segmentation.depth",
             "segmentation.learningRate",
             "segmentation.augmentation");
 

@@ -1,13 +1,7 @@
 package org.asyndgan.cli.plan;
 
-import java.io.IOException;
-import org.asyndgan.base.FileErrors;
-import org.asyndgan.unet.TestSet;
-import org.asyndgan.runtime.checkpoint.NetworkFile;
-import org.asyndgan.unet.ModelFiles;
-import org.asyndgan.unet.TrainingSet;
-import org.asyndgan.unet.UNetScore;
 import com.google.common.cache.CacheBuilder;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -19,6 +13,7 @@ import java.util.concurrent.ConcurrentMap;
 import java.util.stream.Collectors;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.FileErrors;
 import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
 import org.asyndgan.discriminator.worker.SiteSecret;
 import org.asyndgan.generator.algorithm.dataset.DatasetPlan;
@@ -38,7 +33,12 @@ import org.asyndgan.imaging.volume.Plane;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SharedMask;
 import org.asyndgan.protocol.SiteId;
+import org.asyndgan.runtime.checkpoint.NetworkFile;
 import org.asyndgan.segmentation.evaluation.Comparison;
+import org.asyndgan.unet.ModelFiles;
+import org.asyndgan.unet.TestSet;
+import org.asyndgan.unet.TrainingSet;
+import org.asyndgan.unet.UNetScore;
 
 /** The data set of a local run. Every file has been validated, so workers never encounter an invalid one. */
 public final class LocalData {
@@ -181,7 +181,8 @@ public final class LocalData {
         } catch (IOException e) {
             throw new CodedException(
                     ErrorCode.WEIGHTS_INVALID,
-                    "The weights " + weights + " cannot be read (" + FileErrors.reason(e) + "). Finish the run with --resume.",
+                    "The weights " + weights + " cannot be read (" + FileErrors.reason(e)
+                            + "). Finish the run with --resume.",
                     e);
         }
     }

@@ -104,8 +104,7 @@ public record RunFolder(Path path) {
         RunFolder folder = new RunFolder(runs.toAbsolutePath().normalize().resolve(name));
         if (Files.exists(runs) && !Files.isDirectory(runs)) {
             throw new CodedException(
-                    ErrorCode.RESULT_UNUSABLE,
-                    "The runs folder " + runs + " is a file. Pass a folder to --runs.");
+                    ErrorCode.RESULT_UNUSABLE, "The runs folder " + runs + " is a file. Pass a folder to --runs.");
         }
         if (folder.path.toString().contains(",")) {
             throw new CodedException(

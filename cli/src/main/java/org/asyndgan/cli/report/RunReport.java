@@ -1,9 +1,5 @@
 package org.asyndgan.cli.report;
 
-import org.asyndgan.runtime.page.ClassColours;
-import org.asyndgan.segmentation.evaluation.TextTable;
-import java.util.Set;
-import java.util.ArrayList;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -13,17 +9,21 @@ import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.cli.dataset.Versions;
 import org.asyndgan.cli.plan.RunFolder;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.runtime.page.ClassColours;
 import org.asyndgan.segmentation.algorithm.RoundResult;
+import org.asyndgan.segmentation.evaluation.TextTable;
 import org.asyndgan.segmentation.evaluation.Utility;
 import org.asyndgan.unet.ModelFiles;
 import org.asyndgan.unet.TrainingSet;
@@ -76,19 +76,11 @@ public record RunReport(
         provenance.putAll(extra);
         provenance.putAll(run.values());
         double seconds = Duration.between(start, Instant.now()).toMillis() / 1000.0;
-        return new RunReport(
-                run.name(),
-                run.seed(),
-                scores,
-                seconds,
-                provenance,
-                List.of(),
-                RoundResult.NONE);
+        return new RunReport(run.name(), run.seed(), scores, seconds, provenance, List.of(), RoundResult.NONE);
     }
 
     public RunReport with(RoundResult result) {
-        return new RunReport(run, seed, scores, wallSeconds, provenance, alarms, result)
-                .withAlarms(result.warnings());
+        return new RunReport(run, seed, scores, wallSeconds, provenance, alarms, result).withAlarms(result.warnings());
     }
 
     /** Returns a report in which these alarms precede the others. */
@@ -117,9 +109,7 @@ public record RunReport(
     public void writeTo(RunFolder folder, String predictions, String pictures) {
         folder.write("report.json", JSON.valueToTree(this).toPrettyString());
         folder.write("utility.csv", utility().csv());
-        folder.write(
-                "report.html",
-                html(predictions, pictures));
+        folder.write("report.html", html(predictions, pictures));
     }
 
     private String html(String predictions, String pictures) {
@@ -156,8 +146,10 @@ public record RunReport(
         List<List<String>> rows = new ArrayList<>();
         for (UNetScore uNet : scores) {
             TrainingSet set = uNet.trainedOn();
-            List<String> row = new ArrayList<>(List.of(set.label(), Utility.diceOf(set, scores).text(3)));
-            classes.forEach(name -> row.add(TextTable.decimal(uNet.score().of(List.of(name)).dice(), 3)));
+            List<String> row = new ArrayList<>(
+                    List.of(set.label(), Utility.diceOf(set, scores).text(3)));
+            classes.forEach(name ->
+                    row.add(TextTable.decimal(uNet.score().of(List.of(name)).dice(), 3)));
             rows.add(row);
         }
         return new TextTable(header, rows);

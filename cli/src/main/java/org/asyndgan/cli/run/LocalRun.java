@@ -113,7 +113,7 @@ public final class LocalRun {
                 BooleanSupplier read = () -> recorder.add(events.poll());
                 prepare(read);
                 // The page starts after the generator's first step, so as not to delay that.
-page.start(workers);
+                page.start(workers);
                 trainGenerator(read);
                 // The baselines read the samples, so they must stop first.
                 try (SampleFile samples = PublishedSamples.read(link, run, folder.path());
@@ -124,7 +124,7 @@ page.start(workers);
                     screen.note("The data set is written to " + RunOutcome.shown(synthetic.path()));
                     outcome = report(samples, trainUNets(read, samples), copies);
                 }
-            } 
+            }
         } catch (CancellationException e) {
             return STOPPED;
         }
@@ -234,7 +234,7 @@ page.start(workers);
             followRounds(read);
         }
         List<UNetScore> scores = new ArrayList<>(data.scoresIn(folder.stateOf(SEGMENTER)));
-await(read, baselines::areDone);
+        await(read, baselines::areDone);
         scores.addAll(baselines.finished());
         baselines.close();
         return scores;

@@ -46,7 +46,7 @@ final class RunRecorder {
     boolean add(List<RunEvent> events) {
         events.forEach(watch::see);
         events.forEach(event -> TrainingWatch.noteOf(event).ifPresent(notes));
-        return !events.isEmpty() ;
+        return !events.isEmpty();
     }
 
     long step() {
@@ -89,11 +89,7 @@ final class RunRecorder {
     }
 
     RunReport writeReport(
-            RunFolder folder,
-            List<UNetScore> scores,
-            RoundResult rounds,
-            SampleFile samples,
-            List<String> copyAlarms) {
+            RunFolder folder, List<UNetScore> scores, RoundResult rounds, SampleFile samples, List<String> copyAlarms) {
         Map<String, List<TrainingSample>> real = new TreeMap<>();
         data.sites()
                 .forEach(site -> real.put(site.name(), SegmentationData.windows(run, data.loadLabelled(site, run))));
@@ -108,8 +104,9 @@ final class RunRecorder {
                 .map(shares -> TypicalImages.bySite(real, synthetic, shares.sites(), run))
                 .orElseGet(() -> TypicalImages.html(LazyList.concat(real.values()), synthetic, run));
         String copyCheck = Html.note("In the copy check, a site looks for its real images among the synthetic ones"
- + " that it receives during training. " + samples.first().origin().copyCheck());
- report.writeTo(
+                + " that it receives during training. "
+                + samples.first().origin().copyCheck());
+        report.writeTo(
                 folder, report.predictions(folder.path(), run, data.folder().sites()), pictures + copyCheck);
         return report;
     }

@@ -75,7 +75,7 @@ public record WorkerCommands(LocalStack stack, RunFolder folder) {
     }
 
     private List<String> segmenter() {
-List<String> flags = new ArrayList<>(List.of("--no-dataset"));
+        List<String> flags = new ArrayList<>(List.of("--no-dataset"));
         if (!folder.local().properties().containsKey("asyndgan.segmenter.round-minutes")) {
             // The sites share one machine, and a site that fails ends the run.
             flags.add("--round-minutes=" + SegmenterProperties.MAX_ROUND_MINUTES);

@@ -92,7 +92,7 @@ public final class RunView {
         } else if (data instanceof Drafted drafted) {
             plot(series, event);
             stepsPerSecond = drafted.stepsPerSecond();
-        } else if (data instanceof Trained ) {
+        } else if (data instanceof Trained) {
             plot(segmentation, event);
         } else if (data instanceof EventData.Round now) {
             round = Optional.of(now);

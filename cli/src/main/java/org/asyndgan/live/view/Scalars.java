@@ -25,8 +25,8 @@ public record Scalars(long step, Map<String, Double> values) {
         } else if (event.data() instanceof Trained trained) {
             return new Scalars(
                     trained.step(), Map.of("loss", trained.loss(), "stepsPerSecond", trained.stepsPerSecond()));
-        } 
-        return new Scalars(0,  Map.of());
+        }
+        return new Scalars(0, Map.of());
     }
 
     private static Map<String, Double> ofStep(Stepped stepped) {

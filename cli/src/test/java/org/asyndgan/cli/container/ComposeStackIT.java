@@ -138,7 +138,7 @@ class ComposeStackIT {
         assertThat(startedAt()).as("step at which the generator resumed").isBetween(3, STEPS - 1);
         assertThat(log("generator")).contains("Finished step=" + STEPS);
         byte[] uNet = uNet();
-assertThat(uNet).isNotEmpty();
+        assertThat(uNet).isNotEmpty();
         assertThatPrometheusKnowsWhatTheDashboardsShow();
         stack("down");
 

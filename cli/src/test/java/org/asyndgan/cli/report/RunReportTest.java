@@ -8,7 +8,6 @@ import static org.asyndgan.cli.report.Reports.OTHER;
 import static org.asyndgan.cli.report.Reports.OURS;
 import static org.asyndgan.cli.report.Reports.POOLED;
 
-import org.asyndgan.segmentation.evaluation.TextTable;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
@@ -18,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.cli.plan.RunFolder;
+import org.asyndgan.segmentation.evaluation.TextTable;
 import org.asyndgan.unet.TrainingSet;
 import org.asyndgan.unet.UNetScore;
 import org.asyndgan.unet.dice.SegmentationScore;
@@ -43,7 +43,7 @@ class RunReportTest {
                 .containsExactly("name", "trainedOn", "samples", "score", "sites");
         assertThat(json.at("/scores/0/score").fieldNames())
                 .toIterable()
-                .contains("patients", "dice", "sensitivity", "specificity",  "classes");
+                .contains("patients", "dice", "sensitivity", "specificity", "classes");
         assertThat(json.at("/scores/0/score/classes/255/dice").asDouble()).isCloseTo(0.842, within(1e-12));
         assertThat(json.at("/utility/sites/0/ownPatients/syntheticMinusOwn/low").asDouble())
                 .isCloseTo(0.031, within(1e-9));
@@ -72,13 +72,7 @@ class RunReportTest {
         String html = Files.readString(page);
         assertThat(html.replace("http://www.w3.org/", ""))
                 .doesNotContain("http://", "https://", "<script", "@import", "{{");
-        assertThat(html)
-                .contains(
-                        
-                        "<p>pictures</p>",
-                        
-                        "0.842",
-                        "Dice on own patients");
+        assertThat(html).contains("<p>pictures</p>", "0.842", "Dice on own patients");
     }
 
     @Test
@@ -98,9 +92,10 @@ class RunReportTest {
                         "This page shows real images. Do not publish",
                         "<p>predictions</p>",
                         "<p class=\"verdict\">A U-Net",
-                        "<td>synthetic images</td><td>0.842", "<td>all real images</td><td>0.880", "<td>site mercy",
-                        "<p>pictures</p>")
-                ;
+                        "<td>synthetic images</td><td>0.842",
+                        "<td>all real images</td><td>0.880",
+                        "<td>site mercy",
+                        "<p>pictures</p>");
         assertThat(html).doesNotContain("<td>both</td>");
     }
 
@@ -128,7 +123,9 @@ class RunReportTest {
 
     @Test
     void padsMarkdownColumns() {
-        assertThat(new TextTable(List.of("a", "b"), List.of(List.of("wider", "1"))).markdown().lines())
+        assertThat(new TextTable(List.of("a", "b"), List.of(List.of("wider", "1")))
+                        .markdown()
+                        .lines())
                 .containsExactly("| a     | b   |", "| ---   | --- |", "| wider | 1   |");
     }
 

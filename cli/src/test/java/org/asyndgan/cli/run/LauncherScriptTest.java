@@ -100,7 +100,8 @@ class LauncherScriptTest {
 
         for (int i = 0; i < 2; i++) {
             assertThat(builder.start().getInputStream())
-                    .hasContent(root + "/cli/target/cli-1.jar:" + root + "/libs/base/target/base.jar:" + root + "/library.jar");
+                    .hasContent(root + "/cli/target/cli-1.jar:" + root + "/libs/base/target/base.jar:" + root
+                            + "/library.jar");
         }
 
         assertThat(root.resolve("builds")).hasContent("Building AsynDGAN");

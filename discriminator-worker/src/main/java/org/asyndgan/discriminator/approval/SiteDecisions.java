@@ -29,7 +29,7 @@ public record SiteDecisions(AuditLog log) {
      * Approves a run under the terms that a person has read.
      *
      * @param sha256 the {@linkplain RunReview#sha256 hash of that review}
-     * @throws CodedException ADG-437 if no run has this name or its latest review has a different hash, ADG-437
+     * @throws CodedException ADG-437 if no run has this name or its latest review has a different hash, or
      *     if the site cannot join it or has missed it, ADG-434 if the log cannot be written
      */
     public void approve(String run, String sha256, String by) {

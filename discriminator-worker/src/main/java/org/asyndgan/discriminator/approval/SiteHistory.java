@@ -45,7 +45,6 @@ public final class SiteHistory {
     private final Map<String, Map<String, String>> replied = new HashMap<>();
     private final Map<String, String> denoisers = new HashMap<>();
 
-
     /** The two latest distinct reviews that were approved, latest first. */
     private final List<AuditEntry> approvedReviews = new ArrayList<>();
 

@@ -37,8 +37,7 @@ import org.asyndgan.runtime.telemetry.WorkerHealth;
 @Requires(env = "site")
 @Controller("/")
 @ExecuteOn(TaskExecutors.BLOCKING)
-record SiteController(
-        SiteView view, SiteDecisions decisions, PageToken token, WorkerHealth health) {
+record SiteController(SiteView view, SiteDecisions decisions, PageToken token, WorkerHealth health) {
 
     private static final String PAGE = "index.html";
 
@@ -59,10 +58,7 @@ record SiteController(
     @Get("/api/site")
     SiteStatus site() {
         return new SiteStatus(
-                view.summary(Instant.now()),
-                decisions.pause().orElse(null),
-                health.waitingFor(),
-                token.text());
+                view.summary(Instant.now()), decisions.pause().orElse(null), health.waitingFor(), token.text());
     }
 
     @Get("/api/series")
@@ -190,9 +186,5 @@ record SiteController(
      * @param pause the entry that has paused the site; null if it is not paused
      * @param waitingFor what the worker is waiting for
      */
-    record SiteStatus(
-            SiteView.Summary site,
-            AuditEntry pause,
-            String waitingFor,
-            String token) {}
+    record SiteStatus(SiteView.Summary site, AuditEntry pause, String waitingFor, String token) {}
 }

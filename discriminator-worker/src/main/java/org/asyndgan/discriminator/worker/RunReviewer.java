@@ -32,17 +32,18 @@ final class RunReviewer implements ReviewedRuns.Reviewer {
     private static final Logger LOG = LoggerFactory.getLogger(RunReviewer.class);
 
     /** Errors that a stray, half-copied or unreadable file can cause in any run. */
-    private static final Set<ErrorCode> FOLDER_FAULTS = EnumSet.of(ErrorCode.NO_IMAGES,
-ErrorCode.UNPAIRED_FILE,
-ErrorCode.SIZE_MISMATCH,
-ErrorCode.IMAGE_UNREADABLE,
-ErrorCode.TOO_FEW_CASES,
-ErrorCode.MANIFEST_INVALID,
-ErrorCode.DUPLICATE_CASE,
-ErrorCode.DATA_WARNINGS,
-ErrorCode.DATASET_JSON_INVALID,
-ErrorCode.CACHE_UNUSABLE,
-ErrorCode.STATE_FOLDER_UNUSABLE);
+    private static final Set<ErrorCode> FOLDER_FAULTS = EnumSet.of(
+            ErrorCode.NO_IMAGES,
+            ErrorCode.UNPAIRED_FILE,
+            ErrorCode.SIZE_MISMATCH,
+            ErrorCode.IMAGE_UNREADABLE,
+            ErrorCode.TOO_FEW_CASES,
+            ErrorCode.MANIFEST_INVALID,
+            ErrorCode.DUPLICATE_CASE,
+            ErrorCode.DATA_WARNINGS,
+            ErrorCode.DATASET_JSON_INVALID,
+            ErrorCode.CACHE_UNUSABLE,
+            ErrorCode.STATE_FOLDER_UNUSABLE);
 
     private final SiteProperties properties;
     private final SiteDecisions decisions;

@@ -41,11 +41,12 @@ import org.asyndgan.runtime.telemetry.WorkerHealth;
 final class SiteRuns implements RunSelector {
 
     /** Errors that affect only one run and would recur on every restart. */
-    private static final Set<ErrorCode> ERRORS_OF_ONE_RUN = EnumSet.of(ErrorCode.OTHER_MASKS_SHARED,
-ErrorCode.OTHER_TRAINING,
-ErrorCode.TRAINING_DIVERGED,
-ErrorCode.ANSWER_LIMIT,
-ErrorCode.RUN_NAME_REUSED);
+    private static final Set<ErrorCode> ERRORS_OF_ONE_RUN = EnumSet.of(
+            ErrorCode.OTHER_MASKS_SHARED,
+            ErrorCode.OTHER_TRAINING,
+            ErrorCode.TRAINING_DIVERGED,
+            ErrorCode.ANSWER_LIMIT,
+            ErrorCode.RUN_NAME_REUSED);
 
     /** While nothing else changes, runs are evaluated at this interval, which also paces repeats of rejected manifests. */
     private static final int EVALUATION_MILLIS = 5000;

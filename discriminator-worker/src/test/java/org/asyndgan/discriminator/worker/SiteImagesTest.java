@@ -200,7 +200,7 @@ class SiteImagesTest {
         }
         Files.writeString(folder.resolve("data/images/doe-1_0000.nii"), "damaged");
         assertThatThrownBy(() -> read(RUN, 0)).hasMessageContaining("doe-1");
-        assertThat(logged(RUN, 0)).hasMessageContaining("ADG-63");
+        assertThat(logged(RUN, 0)).hasMessageContaining("ADG-206");
     }
 
     @Test

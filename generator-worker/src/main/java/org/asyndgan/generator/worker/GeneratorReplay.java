@@ -47,8 +47,7 @@ public final class GeneratorReplay {
      * @throws CodedException ADG-320 if the weights differ, ADG-324 if another engine computed some steps, ADG-326
      *     if the log no longer allows a replay from step 0 and {@code fromSnapshot} is false
      */
-    public static void run(
-            WorkerArguments arguments, boolean fromSnapshot, Consumer<String> lines) {
+    public static void run(WorkerArguments arguments, boolean fromSnapshot, Consumer<String> lines) {
         Settings.withBean("replay", arguments, GeneratorReplay.class, replay -> {
             replay.replay(fromSnapshot, lines);
             return null;

@@ -81,8 +81,7 @@ final class GeneratorTelemetry implements GeneratorObserver {
     private final WaitTelemetry waits;
     private long masksReportedNanos = System.nanoTime();
 
-    GeneratorTelemetry(
-            RunSettings run, Telemetry telemetry, Consumer<Preview> previews, Runnable checkStop) {
+    GeneratorTelemetry(RunSettings run, Telemetry telemetry, Consumer<Preview> previews, Runnable checkStop) {
         this.run = run;
         this.telemetry = telemetry;
         this.previews = previews;

@@ -64,10 +64,7 @@ public final class GeneratorWorker implements WorkerRole {
     private boolean isFinished;
 
     GeneratorWorker(
-            WorkerProperties worker,
-            GeneratorProperties properties,
-            LinkSettings link,
-            WorkerArguments arguments) {
+            WorkerProperties worker, GeneratorProperties properties, LinkSettings link, WorkerArguments arguments) {
         this.worker = worker;
         if (worker.run() == null) {
             throw SettingsException.missing("asyndgan.run (--run)", "the name of the run to create or resume");
@@ -115,8 +112,7 @@ public final class GeneratorWorker implements WorkerRole {
     public RunTask open(RunContext context) {
         RunSettings run = context.run();
         if (isFinished && Files.exists(generatorFile(run)) && !awaitsSamples(run)) {
-            return new FinishedRun(
-                    new GeneratorTelemetry(run, context.telemetry(), preview -> {}, context::checkStop));
+            return new FinishedRun(new GeneratorTelemetry(run, context.telemetry(), preview -> {}, context::checkStop));
         }
         requireWritableResults(run);
         OpenRun open = new OpenRun(context);
@@ -222,8 +218,7 @@ public final class GeneratorWorker implements WorkerRole {
             this.lock = context.own(new StateHandover(context.state()));
             lock.use(context::checkStop);
             LossyOutbox<Preview> previews = context.own(LossyOutbox.previews(link, run));
-            this.telemetry = new GeneratorTelemetry(
-                    run, context.telemetry(), previews::send, this::checkInterruption);
+            this.telemetry = new GeneratorTelemetry(run, context.telemetry(), previews::send, this::checkInterruption);
         }
 
         /** Called during long operations. None follows a step that is in no snapshot, so none is saved. */

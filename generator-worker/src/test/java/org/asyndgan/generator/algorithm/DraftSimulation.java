@@ -489,8 +489,7 @@ class DraftSimulation {
         restart();
 
         assertThat(stop).hasMessageContainingAll("generator has diverged", "learningRate", "ADG-303");
-        assertThat(catchThrowable(() -> savedWithout(Set.of(), folder).open()))
-                .hasMessageContaining("ADG-303");
+        assertThat(catchThrowable(() -> savedWithout(Set.of(), folder).open())).hasMessageContaining("ADG-303");
         assertThat(catchThrowable(() -> runTo(400))).hasMessage(stop.getMessage());
         assertThat(loop.canPublish()).isFalse();
     }

@@ -69,7 +69,7 @@ public final class Worker {
     /** Runs a worker beside others in this JVM, without printing. Returns the error message if it fails. */
     public static Optional<String> runEmbedded(StopSignal stop, String kind, WorkerArguments arguments) {
         try {
-            work(stop, kind, arguments, new Embedded());
+            work(stop, kind, arguments);
             return Optional.empty();
         } catch (Throwable e) {
             String message = logFailure(kind, e);
@@ -77,9 +77,6 @@ public final class Worker {
             return Optional.of(message);
         }
     }
-
-    /** A bean that exists only in a worker which shares its process with the other workers of its run. */
-    public record Embedded() {}
 
     private static int work(StopSignal stop, String kind, WorkerArguments arguments, Object... beans) {
         Object[] all = Stream.concat(Stream.of(stop), Stream.of(beans)).toArray();

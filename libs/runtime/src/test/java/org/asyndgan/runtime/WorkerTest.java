@@ -59,7 +59,8 @@ class WorkerTest {
         assertThat(health)
                 .contains("\"waitingFor\":\"brokers and registry\"", "Kafka broker at 127.0.0.1:1", "(ADG-101)");
         assertThat(metrics)
-                .contains("asyndgan_worker_waits ", "asyndgan_kafka_consumer_lag_records ", "asyndgan_state_free_bytes ");
+                .contains(
+                        "asyndgan_worker_waits ", "asyndgan_kafka_consumer_lag_records ", "asyndgan_state_free_bytes ");
         assertThat(stderr.toString(StandardCharsets.UTF_8)).isEmpty();
     }
 

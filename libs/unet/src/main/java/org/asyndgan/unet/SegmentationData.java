@@ -26,12 +26,9 @@ import org.asyndgan.protocol.RunSettings;
  *
  * @param trainingBySite {@code image.views} crops per training image, quantised to 8 bits like synthetic images
  * @param validationBySite samples for model selection; empty unless a manifest lists some
- * @param examples tiles of the test images, for pictures in reports; scores come from a {@link TestSet}
  */
 public record SegmentationData(
-        Map<String, List<TrainingSample>> trainingBySite,
-        Map<String, List<TrainingSample>> validationBySite,
-        Map<String, List<TrainingSample>> examples) {
+        Map<String, List<TrainingSample>> trainingBySite, Map<String, List<TrainingSample>> validationBySite) {
 
     /** The name of the folder for {@link #cached}, within a command's private folder. */
     public static final String CACHE_FOLDER = "image-cache";
@@ -76,27 +73,26 @@ public record SegmentationData(
             Collection<String> toTrainOn,
             Function<SiteFolder, SiteDataset> loader) {
         Map<String, List<TrainingSample>> training = new TreeMap<>();
-        Map<String, List<TrainingSample>> examples = new TreeMap<>();
+        Map<String, List<TrainingSample>> tested = new TreeMap<>();
         Map<String, List<TrainingSample>> validation = new TreeMap<>();
         for (SiteFolder site : sites) {
             SiteDataset data = loader.apply(used(site, toTrainOn));
             validation.put(site.name(), data.validationSamples());
-            examples.put(site.name(), data.testSamples());
+            tested.put(site.name(), data.testSamples());
             if (data.trainSize() > 0) {
                 training.put(site.name(), windows(run, data));
             }
         }
         validation.values().removeIf(List::isEmpty);
-        examples.values().removeIf(List::isEmpty);
-        if (!examples.isEmpty()
-                && LazyList.concat(examples.values()).stream().noneMatch(TrainingSample::hasForeground)) {
+        tested.values().removeIf(List::isEmpty);
+        if (!tested.isEmpty() && LazyList.concat(tested.values()).stream().noneMatch(TrainingSample::hasForeground)) {
             throw new DatasetException(
                     ErrorCode.LABELS_UNUSABLE,
-                    "The labels of the test images of " + String.join(", ", examples.keySet())
+                    "The labels of the test images of " + String.join(", ", tested.keySet())
                             + " contain only background and cannot be scored. At least one must contain foreground."
                             + " Change the split.");
         }
-        return new SegmentationData(training, validation, examples);
+        return new SegmentationData(training, validation);
     }
 
     private static SiteFolder used(SiteFolder site, Collection<String> toTrainOn) {

@@ -344,8 +344,7 @@ public final class SegmentationTraining implements AutoCloseable {
             List<TrainingSample> batch = List.copyOf(part);
             List<LabelMap> found = predict(images(batch));
             for (int i = 0; i < found.size(); i++) {
-                scorer.add(
-                        "", batch.get(i).labels(), batch.get(i).unlabelled(), found.get(i));
+                scorer.add("", batch.get(i).labels(), batch.get(i).unlabelled(), found.get(i));
             }
         }
         return scorer.score().dice();

@@ -1,8 +1,5 @@
 package org.asyndgan.unet;
 
-import org.asyndgan.nn.network.StateDictionary;
-import org.asyndgan.nn.network.Network;
-import org.asyndgan.runtime.checkpoint.NetworkFile;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,7 +13,10 @@ import org.asyndgan.imaging.dataset.LabelReader;
 import org.asyndgan.imaging.dataset.LoadedCase;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.Split;
+import org.asyndgan.nn.network.Network;
+import org.asyndgan.nn.network.StateDictionary;
 import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.runtime.checkpoint.NetworkFile;
 import org.asyndgan.unet.dice.PatientScore;
 import org.asyndgan.unet.dice.SegmentationScorer;
 

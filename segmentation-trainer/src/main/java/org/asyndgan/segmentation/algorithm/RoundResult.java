@@ -33,7 +33,7 @@ public record RoundResult(
     /** The result before the first round, and of a run without rounds. */
     public static final RoundResult NONE = new RoundResult(Map.of(), Map.of(), Map.of(), 0, false, List.of());
 
-    /** Reads what a trainer has written, or fails with {@link ErrorCode#SCORE_UNREADABLE}. */
+    /** Reads what a trainer has written, or fails with {@link ErrorCode#RESULT_UNUSABLE}. */
     public static RoundResult read(Path file) {
         try {
             return StateJson.read(Files.readString(file), RoundResult.class);

@@ -1,7 +1,5 @@
 package org.asyndgan.segmentation.worker;
 
-import org.asyndgan.segmentation.algorithm.DatasetValidation;
-import org.asyndgan.segmentation.algorithm.SampleFile;
 import io.micronaut.context.annotation.Requires;
 import jakarta.inject.Singleton;
 import java.nio.file.Files;
@@ -22,6 +20,8 @@ import org.asyndgan.runtime.Worker;
 import org.asyndgan.runtime.WorkerRole;
 import org.asyndgan.runtime.setting.WorkerArguments;
 import org.asyndgan.runtime.setting.WorkerProperties;
+import org.asyndgan.segmentation.algorithm.DatasetValidation;
+import org.asyndgan.segmentation.algorithm.SampleFile;
 import org.asyndgan.segmentation.algorithm.SampleInbox;
 
 /** The worker that trains a U-Net on a run's synthetic data set, and has the sites validate and fine-tune it. */

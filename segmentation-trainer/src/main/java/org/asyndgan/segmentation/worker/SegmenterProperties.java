@@ -6,7 +6,6 @@ import io.micronaut.core.bind.annotation.Bindable;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
 import org.asyndgan.runtime.setting.Flag;
-import org.asyndgan.runtime.setting.Settings;
 
 /** Settings local to the segmentation trainer. The network and training settings come from the run file. */
 @Introspected

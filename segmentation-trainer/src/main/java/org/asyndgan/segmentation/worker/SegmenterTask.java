@@ -72,9 +72,8 @@ final class SegmenterTask implements RunTask, AutoCloseable {
 
     /** Restores the U-Net's latest snapshot. */
     void recover() {
-        TrainingIdentity identity = TrainingIdentity.of(run, SegmentationTrainer.NAME)
-                .with(REVISION, revision())
-                ;
+        TrainingIdentity identity =
+                TrainingIdentity.of(run, SegmentationTrainer.NAME).with(REVISION, revision());
         snapshots =
                 new SnapshotSchedule(new SnapshotFolder(state, identity, telemetry::warn), System::nanoTime, telemetry);
         training.recover(snapshots);
@@ -122,8 +121,7 @@ final class SegmenterTask implements RunTask, AutoCloseable {
 
     private void step() {
         double loss = training.step();
-        telemetry.stepped(
-                training.steps(), loss);
+        telemetry.stepped(training.steps(), loss);
         if (snapshots.isDue() || training.isFinished()) {
             snapshots.save(training.steps(), training.snapshot());
         }
@@ -207,7 +205,8 @@ final class SegmenterTask implements RunTask, AutoCloseable {
     }
 
     private void writeDataset() {
-        writer.ifPresent(files -> files.write(state, run, received, roundResult().validation()));
+        writer.ifPresent(
+                files -> files.write(state, run, received, roundResult().validation()));
     }
 
     @Override

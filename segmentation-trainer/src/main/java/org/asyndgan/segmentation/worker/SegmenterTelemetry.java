@@ -1,13 +1,13 @@
 package org.asyndgan.segmentation.worker;
 
-import org.asyndgan.base.LazyList;
-import org.asyndgan.protocol.SampleOrigin;
 import java.util.List;
 import java.util.Optional;
+import org.asyndgan.base.LazyList;
 import org.asyndgan.protocol.EventData.Round;
 import org.asyndgan.protocol.EventData.Trained;
 import org.asyndgan.protocol.RoundNetwork;
 import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.protocol.SampleOrigin;
 import org.asyndgan.runtime.checkpoint.SnapshotSchedule;
 import org.asyndgan.runtime.telemetry.EventType;
 import org.asyndgan.runtime.telemetry.Pace;
@@ -62,7 +62,7 @@ final class SegmenterTelemetry implements SnapshotSchedule.Observer {
     }
 
     void started() {
- telemetry.event(STARTED).emit();
+        telemetry.event(STARTED).emit();
     }
 
     void repeating() {
@@ -120,7 +120,8 @@ final class SegmenterTelemetry implements SnapshotSchedule.Observer {
     void finished(RoundResult result, SampleOrigin origin) {
         result.results()
                 .forEach(line -> telemetry.event(RESULT).local("text", line).emit());
-        LazyList.concat(List.of(origin.alarms(), origin.styleWarnings(run), result.warnings())).forEach(line -> telemetry.event(CAVEAT).local("text", line).emit());
+        LazyList.concat(List.of(origin.alarms(), origin.styleWarnings(run), result.warnings()))
+                .forEach(line -> telemetry.event(CAVEAT).local("text", line).emit());
         telemetry
                 .event(FINISHED)
                 .data(new Round(run.finalRound(), List.of(), result.results(), result.warnings()))

@@ -1,7 +1,6 @@
 /**
- * The worker that trains a U-Net on a run's synthetic data set and evaluates it on local real cases.
+ * The worker that trains a U-Net on a run's synthetic data set, and has the sites validate and fine-tune it.
  *
- * <p>{@link org.asyndgan.segmentation.worker.SegmentationTrainer} is the entry point. Only counts and scores are
- * published, never the real cases.
+ * <p>{@link org.asyndgan.segmentation.worker.SegmentationTrainer} is the entry point. It reads no real image.
  */
 package org.asyndgan.segmentation.worker;

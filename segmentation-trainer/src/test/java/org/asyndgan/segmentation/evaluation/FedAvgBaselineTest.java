@@ -53,7 +53,7 @@ class FedAvgBaselineTest {
                 }
             }
 
-            new FedAvgBaseline(run, new SegmentationData(sites, Map.of(), Map.of()), Map.of("a", 1, "b", 3))
+            new FedAvgBaseline(run, new SegmentationData(sites, Map.of()), Map.of("a", 1, "b", 3))
                     .train(global, step -> {});
 
             assertThat(global.isFinished()).isTrue();

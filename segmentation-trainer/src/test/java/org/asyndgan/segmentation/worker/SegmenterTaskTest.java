@@ -80,7 +80,7 @@ class SegmenterTaskTest implements SampleInbox {
         }
 
         assertThat(writtenSamples).isEqualTo(SAMPLES);
-assertThat(eventNames()).containsExactly("started", "training", "trained", "finished");
+        assertThat(eventNames()).containsExactly("started", "training", "trained", "finished");
         assertThat(meters.counter("asyndgan.segmenter.steps").count()).isEqualTo(STEPS);
         assertThat(NetworkFile.read(folder.resolve("state/network.safetensors")).run())
                 .contains(RUN);

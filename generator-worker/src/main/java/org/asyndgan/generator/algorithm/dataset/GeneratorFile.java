@@ -70,7 +70,7 @@ public record GeneratorFile(
             while (file.metadata().containsKey(EXAMPLE + examples.size())) {
                 examples.add(StateJson.read(file.metadata().get(EXAMPLE + examples.size()), Example.class));
             }
-            if (examples.isEmpty() ) {
+            if (examples.isEmpty()) {
                 throw new IOException("it is incomplete");
             }
             return new GeneratorFile(

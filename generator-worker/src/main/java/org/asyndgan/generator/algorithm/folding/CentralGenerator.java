@@ -390,11 +390,7 @@ public final class CentralGenerator implements AutoCloseable {
             Map<SiteId, Boolean> others = new TreeMap<>(hasBodies);
             others.remove(site);
             return new Saved(
-                    journalPosition,
-                    run,
-                    earlierSteps,
-                    draftOrNull == null ? null : draftOrNull.without(site),
-                    others);
+                    journalPosition, run, earlierSteps, draftOrNull == null ? null : draftOrNull.without(site), others);
         }
     }
 

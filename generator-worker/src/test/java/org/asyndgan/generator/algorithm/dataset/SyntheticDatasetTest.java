@@ -163,10 +163,7 @@ class SyntheticDatasetTest {
                 Map.of("image.body", true, "generator.siteCode", 0, "generator.realMasks", true));
         // The generator paints the background and the body nearly black, and the lesion bright.
         Network network = new LinearNetwork(3, 1, -0.9f, -0.9f, 0.5f);
-        var generator = new CentralGenerator(
-                run,
-                network,
-                new Momentum(network.parameters()));
+        var generator = new CentralGenerator(run, network, new Momentum(network.parameters()));
         generator.masks().add(UnpaddedMasks.of(MERCY, "m", LabelMap.of(1, 3, 3, mask)), 0);
         generator.apply(CentralGeneratorTest.joining(MERCY, 1));
         List<SyntheticSample> samples = new ArrayList<>();
@@ -189,10 +186,7 @@ class SyntheticDatasetTest {
                         50))
                 .with("generator.realMasks", false);
         Network network = new LinearNetwork(3, 1, 0, 0, 0);
-        var generator = new CentralGenerator(
-                run,
-                network,
-                new Momentum(network.parameters()));
+        var generator = new CentralGenerator(run, network, new Momentum(network.parameters()));
         SplittableRandom random = new SplittableRandom(1);
         List<LabelMap> real = new ArrayList<>();
         for (int i = 0; i < 20; i++) {
@@ -253,10 +247,7 @@ class SyntheticDatasetTest {
         RunSettings run =
                 base.with(Map.of("generator.siteCode", 1, "generator.samples", count, "generator.realMasks", true));
         Network network = new WatchedNetwork(new LinearNetwork(8, 1, new float[8]), this::note);
-        CentralGenerator generator = new CentralGenerator(
-                run,
-                network,
-                new Momentum(network.parameters()));
+        CentralGenerator generator = new CentralGenerator(run, network, new Momentum(network.parameters()));
         for (byte i = 0; i < 4; i++) {
             generator
                     .masks()

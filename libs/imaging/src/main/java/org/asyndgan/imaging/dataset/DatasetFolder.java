@@ -38,7 +38,7 @@ public record DatasetFolder(Path root, List<SiteFolder> sites, List<String> skip
     /**
      * Finds the sites and their cases, as {@link SiteFolder#open(Path)} does.
      *
-     * @throws DatasetException ADG-203 to 204 or 211 to 213 if the folders, files or manifest are invalid, ADG-218 if a
+     * @throws DatasetException ADG-203, 204, 212 or 213 if the folders, files or manifest are invalid, ADG-218 if a
      *     folder name gives no valid site name of its own
      */
     public static DatasetFolder open(Path root) {

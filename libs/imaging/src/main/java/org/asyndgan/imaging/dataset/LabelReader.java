@@ -89,8 +89,8 @@ public final class LabelReader {
      * Returns the label values after applying the site's mapping.
      *
      * @return a single-channel image
-     * @throws DatasetException ADG-215 if the label has an unknown colour, floats or meaningful alpha, ADG-215 if its palette
-     *     differs from the site's, ADG-215 if it is a JPEG
+     * @throws DatasetException ADG-215 if the label has an unknown colour, floats or meaningful alpha, if its palette
+     *     differs from the site's, or if it is a JPEG
      */
     public RawImage numbers(StoredImage label, Path file) {
         return mapping.apply(unmapped(label, file));

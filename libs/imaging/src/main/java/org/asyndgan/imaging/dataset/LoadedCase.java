@@ -39,7 +39,7 @@ public record LoadedCase(
      * Decodes the image and the label.
      *
      * @param plane see {@link Scan#read}
-     * @throws org.asyndgan.base.CodedException ADG-205 or 631 if their grids differ; ADG-206, 215 to 217, 630 or 635 if one is invalid
+     * @throws org.asyndgan.base.CodedException ADG-205 if their grids differ; ADG-206 or 215 if one is invalid
      */
     public static LoadedCase read(SiteFolder site, CaseFiles file, LabelReader labels, Plane plane) {
         boolean isLabelAPicture = SiteFolder.hasImageExtension(file.label());

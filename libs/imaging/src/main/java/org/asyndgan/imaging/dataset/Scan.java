@@ -64,7 +64,7 @@ public final class Scan {
      * Decodes all channels.
      *
      * @param plane the plane in which a volume is sliced; {@link Plane#NONE} for its acquisition plane
-     * @throws org.asyndgan.base.CodedException ADG-205, 206, 210, 221, 630, 631 or 635 if a file is invalid or the channels do not match
+     * @throws org.asyndgan.base.CodedException ADG-205, 206, 210 or 221 if a file is invalid or the channels do not match
      */
     public static Scan read(ScanFiles files, Plane plane) {
         if (!files.isVolume()) {

@@ -69,7 +69,7 @@ public final class SiteDataset {
      * Reads every case of a site.
      *
      * @param classes the class table that all sites of the run share
-     * @throws org.asyndgan.base.CodedException ADG-205 to 207, 210, 215 to 217, 630, 631 or 635 if a file is invalid
+     * @throws org.asyndgan.base.CodedException ADG-205 to 207, 210 or 215 if a file is invalid
      */
     public static SiteDataset load(SiteFolder folder, ClassTable classes, DatasetSettings settings) {
         LabelReader reading = LabelReader.of(folder);

@@ -44,7 +44,7 @@ public record SiteFolder(
     /**
      * Finds the cases of a site. It reads pictures to find {@link NearDuplicates}, but no volumes or labels.
      *
-     * @throws DatasetException ADG-203 to 204 or 211 to 213 if the folders, files or manifest are invalid
+     * @throws DatasetException ADG-203, 204, 212 or 213 if the folders, files or manifest are invalid
      */
     public static SiteFolder open(Path folder) {
         return open(folder, HeldOut.FIFTH);

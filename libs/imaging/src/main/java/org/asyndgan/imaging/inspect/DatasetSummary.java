@@ -42,7 +42,7 @@ public record DatasetSummary(
     /**
      * Reads and checks every image and label.
      *
-     * @throws CodedException ADG-205, 206 or 215 to 217 if a file is invalid; ADG-214 if the labels have no
+     * @throws CodedException ADG-205, 206 or 215 if a file is invalid; ADG-214 if the labels have no
      *     foreground or too many distinct values
      */
     public static DatasetSummary of(DatasetFolder folder) {

@@ -26,7 +26,7 @@ public record InspectedSite(SiteDataset dataset, DatasetSummary summary, Inspect
     /**
      * Loads and inspects a site in one pass.
      *
-     * @throws DatasetException ADG-205 to 207, 210 or 214 to 217 if a file is invalid
+     * @throws DatasetException ADG-205 to 207, 210, 214 or 215 if a file is invalid
      */
     public static InspectedSite load(
             Path data,

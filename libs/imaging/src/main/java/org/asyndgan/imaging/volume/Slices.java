@@ -69,7 +69,7 @@ public final class Slices {
      * @param files at least one; a 4-D file gives up to 8 channels
      * @param plane empty for the acquisition plane; thick or oblique stacks, thin slabs and volumes without a
      *     position are always cut as acquired
-     * @throws CodedException ADG-206 or ADG-206 if a file is unsupported or damaged, ADG-205 if the files are not on
+     * @throws CodedException ADG-206 if a file is unsupported or damaged, ADG-205 if the files are not on
      *     one grid, ADG-636 if memory runs out
      */
     public static Slices read(List<Path> files, Optional<Plane> plane) {

@@ -101,7 +101,7 @@ public final class VolumeFiles {
         }
     }
 
-    /** Reads one volume per channel; fails with ADG-206, ADG-206 or ADG-636. */
+    /** Reads one volume per channel; fails with ADG-206 or ADG-636. */
     static List<Volume> read(Path entry, Use use) {
         VolumeFormat reader = READERS.stream()
                 .filter(format -> format.baseName(entry).isPresent())

@@ -19,7 +19,7 @@ interface VolumeFormat {
     /**
      * Reads one volume per channel, all on the same grid.
      *
-     * @throws CodedException ADG-206 or ADG-206 if the content is unsupported or damaged
+     * @throws CodedException ADG-206 if the content is unsupported or damaged
      */
     List<Volume> read(Path entry, Use use) throws IOException;
 

@@ -21,13 +21,11 @@ class DistanceTransformTest {
             }
 
             double[] squares = new double[marked.length];
-Arrays.setAll(squares, p -> marked[p] ? 0 : 1e15);
-DistanceTransform.alongAxis(squares, width, height, 1);
-DistanceTransform.alongAxis(squares, 1, width, 1);
+            Arrays.setAll(squares, p -> marked[p] ? 0 : 1e15);
+            DistanceTransform.alongAxis(squares, width, height, 1);
+            DistanceTransform.alongAxis(squares, 1, width, 1);
 
-assertThat(squares)
-                    .as("seed %d", seed)
-                    .isEqualTo(bruteForce(marked, width));
+            assertThat(squares).as("seed %d", seed).isEqualTo(bruteForce(marked, width));
         }
     }
 

@@ -78,11 +78,10 @@ public record PatientScore(Map<String, Result> targets, int classes) {
 
         /** Pools the pixels. */
         static Result of(List<Result> parts) {
-            return new Result(
-                    parts.stream()
-                            .map(Result::pixels)
-                            .reduce(ConfusionMatrix::plus)
-                            .orElseThrow());
+            return new Result(parts.stream()
+                    .map(Result::pixels)
+                    .reduce(ConfusionMatrix::plus)
+                    .orElseThrow());
         }
     }
 }

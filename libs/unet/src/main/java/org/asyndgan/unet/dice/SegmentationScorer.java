@@ -40,8 +40,7 @@ public final class SegmentationScorer {
      * @param truth shape [slices · height, width]
      * @throws IllegalArgumentException if the maps differ in size
      */
-    public void add(
-            String patient, LabelMap truth, Unlabelled unlabelled, LabelMap prediction) {
+    public void add(String patient, LabelMap truth, Unlabelled unlabelled, LabelMap prediction) {
         if (prediction.height() != truth.height() || prediction.width() != truth.width()) {
             throw new IllegalArgumentException("A prediction " + prediction + " cannot be scored against " + truth
                     + "; both need the same height and width");

@@ -1,6 +1,5 @@
 /**
- * Computes Dice and the other scores of a segmentation, such as surface distances. Lengths are in
- * pixels unless a spacing is given.
+ * Computes Dice and the other scores of a segmentation.
  *
  * <p>{@code SegmentationScorer} collects predictions, and {@code PatientScore} holds the result for one patient.
  */

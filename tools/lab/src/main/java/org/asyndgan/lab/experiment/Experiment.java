@@ -1,6 +1,5 @@
 package org.asyndgan.lab.experiment;
 
-import org.asyndgan.cli.report.RunReport;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongConsumer;
@@ -9,6 +8,7 @@ import org.asyndgan.base.EvenlySpaced;
 import org.asyndgan.base.LazyList;
 import org.asyndgan.cli.report.ContactSheet;
 import org.asyndgan.cli.report.Html;
+import org.asyndgan.cli.report.RunReport;
 import org.asyndgan.discriminator.algorithm.LocalSite;
 import org.asyndgan.generator.algorithm.folding.CentralGenerator;
 import org.asyndgan.imaging.dataset.SiteDataset;
@@ -101,6 +101,8 @@ public final class Experiment {
         folder.writeJson("utility.json", utility);
         folder.writeText(
                 "report.html",
-                Html.page("AsynDGAN experiment", List.of(Html.verdict(utility.verdict()), Html.table(RunReport.diceTable(scores)), sheets)));
+                Html.page(
+                        "AsynDGAN experiment",
+                        List.of(Html.verdict(utility.verdict()), Html.table(RunReport.diceTable(scores)), sheets)));
     }
 }

@@ -1,6 +1,5 @@
 package org.asyndgan.lab.experiment;
 
-import org.asyndgan.cli.report.RunReport;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +12,7 @@ import org.asyndgan.cli.plan.Preset;
 import org.asyndgan.cli.plan.RunPlanner;
 import org.asyndgan.cli.progress.LogFile;
 import org.asyndgan.cli.progress.Screen;
+import org.asyndgan.cli.report.RunReport;
 import org.asyndgan.imaging.dataset.DatasetFolder;
 import org.asyndgan.imaging.dataset.Warning;
 import org.asyndgan.imaging.inspect.DatasetSummary;
@@ -115,8 +115,7 @@ public final class ExperimentCommand implements Runnable {
 
     static void print(List<UNetScore> scores, Screen screen) {
         Utility utility = Utility.of(scores);
-        String text = String.join(
-                "\n", RunReport.diceTable(scores).markdown(), utility.markdown(), utility.verdict());
+        String text = String.join("\n", RunReport.diceTable(scores).markdown(), utility.markdown(), utility.verdict());
         text.lines().forEach(screen::note);
     }
 

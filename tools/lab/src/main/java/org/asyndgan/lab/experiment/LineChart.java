@@ -1,12 +1,12 @@
 package org.asyndgan.lab.experiment;
 
-import org.asyndgan.cli.report.Html;
 import java.awt.Color;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import org.asyndgan.cli.report.Html;
 import org.knowm.xchart.VectorGraphicsEncoder;
 import org.knowm.xchart.VectorGraphicsEncoder.VectorGraphicsFormat;
 import org.knowm.xchart.XYChart;
@@ -36,11 +36,11 @@ final class LineChart {
         if (shown.isEmpty()) {
             return Html.note(title + ": no data.");
         }
-        
+
         try {
             // The SVG contains text as outlines, which a screen reader cannot read.
-            return "<div class=\"card\" role=\"img\" aria-label=\"" + Html.escaped(title) + "\">" + svg(chart(title, xTitle, shown))
-                    + "</div>";
+            return "<div class=\"card\" role=\"img\" aria-label=\"" + Html.escaped(title) + "\">"
+                    + svg(chart(title, xTitle, shown)) + "</div>";
         } catch (LinkageError | InternalError | NullPointerException e) {
             return Html.note(
                     title + ". The chart is not rendered, because Java has no fonts. Install fontconfig and any font.");
@@ -83,6 +83,5 @@ final class LineChart {
      *
      * @param x one value per element of {@code y}
      */
-    record Curve(String name, List<Double> x, List<Double> y) {
-    }
+    record Curve(String name, List<Double> x, List<Double> y) {}
 }

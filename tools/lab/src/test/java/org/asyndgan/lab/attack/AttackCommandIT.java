@@ -97,8 +97,10 @@ class AttackCommandIT {
     }
 
     private void train() throws IOException {
-        Path runFile = Files.writeString(folder.resolve("small.json"), "{\"draft\": {\"size\": 16}, \"batchSize\": 2,"
-+ " \"generator\": {\"width\": 4}, \"discriminator\": {\"width\": 4}, \"segmentation\": {\"width\": 4}}");
+        Path runFile = Files.writeString(
+                folder.resolve("small.json"),
+                "{\"draft\": {\"size\": 16}, \"batchSize\": 2,"
+                        + " \"generator\": {\"width\": 4}, \"discriminator\": {\"width\": 4}, \"segmentation\": {\"width\": 4}}");
         execute(
                 Asyndgan.commandLine(),
                 0,

@@ -3,7 +3,6 @@ package org.asyndgan.lab.bench;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import org.asyndgan.cli.centre.SegmentCommand;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
@@ -25,6 +24,7 @@ import java.util.function.ToIntFunction;
 import java.util.function.UnaryOperator;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.cli.Asyndgan;
+import org.asyndgan.cli.centre.SegmentCommand;
 import org.asyndgan.cli.progress.LogFile;
 import org.asyndgan.discriminator.approval.AuditLog;
 import org.asyndgan.discriminator.worker.DiscriminatorWorker;

@@ -197,8 +197,9 @@ class ExperimentCommandTest {
                 "--train-on=" + sets,
                 "--accept=all",
                 "--image-size=16",
-                runFile("{\"image\": {\"fit\": \"CROP\", \"loadSize\": 32, \"views\": 2},"
-+ " \"generator\": {\"width\": 4}, \"discriminator\": {\"width\": 4}, \"segmentation\": {\"width\": 4}}"),
+                runFile(
+                        "{\"image\": {\"fit\": \"CROP\", \"loadSize\": 32, \"views\": 2},"
+                                + " \"generator\": {\"width\": 4}, \"discriminator\": {\"width\": 4}, \"segmentation\": {\"width\": 4}}"),
                 "--image-symmetry=dihedral",
                 "--draft-site-steps=1",
                 "--draft-unchecked");
