@@ -3,7 +3,6 @@ package org.asyndgan.cli.report;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import com.sun.management.OperatingSystemMXBean;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
@@ -56,8 +55,7 @@ public record RunReport(
             + " In brackets is the 95 % interval, if there are enough patients. A dash marks a class that appears in no"
             + " test image. The mean leaves out such classes, and regions that join several classes.";
 
-    private static final ObjectMapper JSON =
-            new ObjectMapper().registerModule(new Jdk8Module()).addMixIn(UNetScore.class, WithoutPatients.class);
+    private static final ObjectMapper JSON = new ObjectMapper().addMixIn(UNetScore.class, WithoutPatients.class);
 
     /**
      * Creates a report that ends at the current time.

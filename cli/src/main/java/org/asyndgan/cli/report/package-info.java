@@ -1,5 +1,5 @@
 /**
- * The reports of runs and evaluations, with all their HTML, charts and pictures. They show real images.
+ * The reports of runs and evaluations, with all their HTML and pictures. They show real images.
  *
  * <p>{@code RunReport} holds the results, and lays them out.
  */

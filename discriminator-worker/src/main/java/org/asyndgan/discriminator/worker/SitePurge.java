@@ -115,7 +115,7 @@ public final class SitePurge {
             }
             keep(
                     folder.resolve("segmenter"),
-                    "a segmentation trainer's U-Nets and its report, which shows real images; delete it yourself");
+                    "a segmentation trainer's U-Nets and the sites' scores; delete them yourself");
         }
     }
 

@@ -55,7 +55,7 @@ class SitePurgeTest {
     @Test
     void namesTheRealImagesThatItKeeps() throws IOException {
         Path report = write("evaluation/report.html");
-        Path trainer = write("first/segmenter/report.html").getParent();
+        Path trainer = write("first/segmenter/rounds.json").getParent();
 
         purge();
 
