@@ -115,7 +115,7 @@ public final class SitePurge {
             }
             keep(
                     folder.resolve("segmenter"),
-                    "a segmentation trainer's U-Nets and the sites' scores; delete them yourself");
+                    "a segmentation trainer's U-Nets, which may have learnt from real images; delete them yourself");
         }
     }
 
