@@ -59,6 +59,7 @@
               <sources>
                 <source>../../libs/runtime/src/fixtures/java</source>
                 <source>../../cli/src/fixtures/java</source>
+                <source>../../libs/imaging/src/fixtures/java</source>
                 <source>../../libs/kafka/src/fixtures/java</source>
               </sources>
             </configuration>

@@ -36,6 +36,10 @@ class ModuleDirectionsTest {
             .because("the algorithms depend on it");
 
     @ArchTest
+    static final ArchRule runFile = knowsNone("protocol", "org.asyndgan.imaging.inspect..")
+            .because("a run file describes data, and does not inspect it");
+
+    @ArchTest
     static final ArchRule snapshots = knowsOnly(
                     "runtime.checkpoint", JACKSON, "org.asyndgan.nn..", "org.asyndgan.protocol..")
             .because("the algorithms depend on them");

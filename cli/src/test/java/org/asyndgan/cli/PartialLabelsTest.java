@@ -41,7 +41,7 @@ import org.asyndgan.protocol.BatchId;
 import org.asyndgan.protocol.GeneratorVersion;
 import org.asyndgan.protocol.MaskUse;
 import org.asyndgan.protocol.RunSettings;
-import org.asyndgan.protocol.SiteGradient;
+import org.asyndgan.protocol.SiteCorrection;
 import org.asyndgan.protocol.SiteId;
 import org.asyndgan.protocol.SyntheticBatch;
 import org.asyndgan.unet.dice.SegmentationScorer;
@@ -240,7 +240,7 @@ class PartialLabelsTest {
                     List.of(use),
                     FloatTensor.generate(i -> i % 7 / 7f, 1, 1, SIDE, SIDE));
 
-            FloatTensor gradient = ((SiteGradient) site.discriminator().answer(batch)).gradient();
+            FloatTensor gradient = ((SiteCorrection) site.discriminator().answer(batch)).values();
 
             Unlabelled unknown = site.masks().sample(use).unlabelled();
             assertThat(IntStream.range(0, gradient.size()))

@@ -286,7 +286,8 @@ class PredictionTest {
         assertThat(predict("--scale=keep", "--overwrite").exitCode()).isZero();
         assertThat(picture("field.png").dice(truth)).isGreaterThan(0.75);
         List<Double> progress = new ArrayList<>();
-        new Prediction(images, weights, out, true, PictureScale.KEEP).run((done, all) -> progress.add(done));
+        new Prediction(images, weights, out, true, PictureScale.KEEP)
+                .run(file -> {}, (done, all) -> progress.add(done));
         // The second picture has 7 x 7 windows.
         assertThat(progress).isSorted().contains(1 + 1 / 49.0).endsWith(2.0);
 
@@ -610,7 +611,7 @@ class PredictionTest {
 
     private List<String> warnings() {
         return new Prediction(images, weights, out, true, PictureScale.UNKNOWN)
-                .run((done, all) -> {})
+                .run(file -> {}, (done, all) -> {})
                 .warnings();
     }
 

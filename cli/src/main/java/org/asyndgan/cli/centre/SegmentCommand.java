@@ -112,14 +112,10 @@ public final class SegmentCommand implements Callable<Integer> {
         Path network = RunFolder.findModel(weights);
         try (Screen screen = Screen.open()) {
             var prediction = new Prediction(predict, network, out, overwrite, scale);
-            NetworkFile file = prediction.readWeights();
-            screen.stage(ModelFiles.describe(network, file));
-            if (ModelFiles.kindOf(file).equals(Optional.of(TrainingSet.Kind.ASYNDGAN))) {
-                screen.note(ModelFiles.NOT_FINE_TUNED);
-            }
-            screen.stage("Segmenting " + predict + " on " + Engine.describe());
-            var outcome = prediction.run((done, all) -> screen.progress(
-                    "percent", (long) (100 * done / all), 100, done.intValue() + " of " + all + " images"));
+            var outcome = prediction.run(
+                    file -> announce(network, file, screen),
+                    (done, all) -> screen.progress(
+                            "percent", (long) (100 * done / all), 100, done.intValue() + " of " + all + " images"));
             if (outcome.masks() > 0) {
                 screen.stage("The masks are in " + out + ", with the values "
                         + outcome.legend().text() + " (" + MaskLegend.FILE_NAME + ")");
@@ -134,5 +130,13 @@ public final class SegmentCommand implements Callable<Integer> {
             outcome.requireComplete();
         }
         return 0;
+    }
+
+    private void announce(Path network, NetworkFile file, Screen screen) {
+        screen.stage(ModelFiles.describe(network, file));
+        if (ModelFiles.kindOf(file).equals(Optional.of(TrainingSet.Kind.ASYNDGAN))) {
+            screen.note(ModelFiles.NOT_FINE_TUNED);
+        }
+        screen.stage("Segmenting " + predict + " on " + Engine.describe());
     }
 }

@@ -9,6 +9,7 @@ import org.asyndgan.imaging.dataset.DatasetFolder;
 import org.asyndgan.imaging.dataset.WarningCode;
 import org.asyndgan.imaging.image.Resize;
 import org.asyndgan.imaging.inspect.AnnotationSurvey;
+import org.asyndgan.imaging.inspect.Conventions;
 import org.asyndgan.imaging.inspect.DatasetSummary;
 import org.asyndgan.imaging.inspect.Grid;
 import org.asyndgan.imaging.inspect.Inspection;
@@ -43,7 +44,7 @@ record HospitalData(DatasetFolder folder, PictureScale scale, Set<WarningCode> a
         // A renumbered class also looks like a missing one, whose remedy would then be wrong.
         screen.show(
                 new Inspection(
-                        List.of(), List.of(), scale.applyTo(run).conventions().compare(summary.profile())),
+                        List.of(), List.of(), new Conventions(scale.applyTo(run).profile()).compare(summary.profile())),
                 accepted);
         if (!summary.classes().values().containsAll(run.image().labels())) {
             folder.sites()

@@ -168,6 +168,7 @@ public final class RunsCommand implements Runnable {
         decisions.requireNotMissed(run);
         RunReview review = decisions.review(run);
         describe(review, decisions);
+        decisions.requireJoinable(run);
         if (!review.isApprovable()) {
             throw new CodedException(
                     ErrorCode.RUN_NOT_APPROVABLE,

@@ -13,6 +13,7 @@ import org.asyndgan.discriminator.algorithm.denoiser.MemorisationCheck;
 import org.asyndgan.discriminator.algorithm.gradient.DiscriminatorAugmentation;
 import org.asyndgan.imaging.dataset.Warning;
 import org.asyndgan.imaging.dataset.WarningCode;
+import org.asyndgan.imaging.inspect.Conventions;
 import org.asyndgan.imaging.inspect.DataProfile;
 import org.asyndgan.imaging.inspect.Grid;
 import org.asyndgan.imaging.inspect.ProfileChecks;
@@ -113,7 +114,7 @@ public record RunPlanner(Preset preset, Map<String, Object> overrides) {
                 "discriminator.totalWeight",
                 run.weighting() == SiteWeighting.EQUAL ? data.trainingSites() : data.trainingImages());
         run.requireNetworksFit();
-        return choose(run, "image.classProfiles", run.conventions().describe(data));
+        return choose(run, "image.classProfiles", new Conventions(run.profile()).describe(data));
     }
 
     /** Keeps only as many batches open as suit Muon, but one for each site. */

@@ -28,7 +28,7 @@ import org.asyndgan.protocol.GeneratorVersion;
 import org.asyndgan.protocol.MaskUse;
 import org.asyndgan.protocol.NoiseLevel;
 import org.asyndgan.protocol.RunSettings;
-import org.asyndgan.protocol.SiteGradient;
+import org.asyndgan.protocol.SiteCorrection;
 import org.asyndgan.protocol.SyntheticBatch;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -98,8 +98,8 @@ class DenoiserAttacksTest {
             var queried = new QueriedDenoiser(RUN, denoiser);
 
             assertThat(queried.ask(slices, noisy, level))
-                    .isEqualTo(EightBitGradient.rounded((SiteGradient) site.answer(batch))
-                            .gradient());
+                    .isEqualTo(EightBitGradient.rounded((SiteCorrection) site.answer(batch))
+                            .values());
             for (int answers = 1; answers < 84; answers++) {
                 queried.ask(slices, noisy, level);
             }

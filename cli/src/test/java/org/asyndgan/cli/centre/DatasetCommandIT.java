@@ -8,6 +8,8 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.cli.Asyndgan;
@@ -18,12 +20,18 @@ import org.asyndgan.imaging.mask.MaskComparison;
 import org.asyndgan.kafka.SharedStack;
 import org.asyndgan.kafka.link.GeneratorLink;
 import org.asyndgan.kafka.link.RunAdmin;
+import org.asyndgan.kafka.link.SiteRoundLink;
+import org.asyndgan.kafka.link.TestRun;
 import org.asyndgan.kafka.log.LinkSettings;
 import org.asyndgan.localstack.LocalStack;
+import org.asyndgan.protocol.CopyCheckStatus;
+import org.asyndgan.protocol.FoldRecord;
 import org.asyndgan.protocol.GeneratorVersion;
+import org.asyndgan.protocol.RoundReply;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SampleOrigin;
 import org.asyndgan.protocol.SiteId;
+import org.asyndgan.protocol.SiteScore;
 import org.asyndgan.protocol.SiteShare;
 import org.asyndgan.protocol.SyntheticSample;
 import org.junit.jupiter.api.Tag;
@@ -74,6 +82,35 @@ class DatasetCommandIT {
         }
         RunAdmin.finish(link, second);
         assertThat(outputOf(dataset)).contains("ADG-460", "run second");
+    }
+
+    @Test
+    void doesNotAdviseNnUNetAfterAVerdictOfPoor() {
+        LinkSettings link = TestRun.newFederation();
+        RunSettings run = RunSettings.DEFAULT.with("image.size", 8);
+        SiteId site = TestRun.MERCY;
+        var joined = new FoldRecord.MemberChange(site, FoldRecord.Status.JOINED, 1, CopyCheckStatus.OFF, 1, false);
+        var low = new SiteScore(0.3, 0.8, false, List.of());
+        RunAdmin.open(link, run, List.of(site));
+        try (var generator = new GeneratorLink(link, run, List.of(site));
+                var rounds = new SiteRoundLink(link, run, site)) {
+            generator.commit(
+                    new FoldRecord(
+                            new GeneratorVersion(1, 0), List.of(), List.of(), List.of(joined), List.of(), Map.of(), 0),
+                    List.of());
+            generator.publishSamples(samples(3));
+            rounds.send(new RoundReply(0, 0, Optional.of(low), Optional.empty()), () -> {});
+        }
+        RunAdmin.finish(link, run);
+
+        String output = outputOf(
+                "dataset",
+                "--brokers=" + link.broker().bootstrapServers(),
+                "--registry=" + link.registry().url(),
+                "--federation=" + link.federation(),
+                "--out=" + folder.resolve("synthetic"));
+
+        assertThat(output).contains("is POOR", "3 synthetic images").doesNotContain("nnU");
     }
 
     private static List<SyntheticSample> samples(int count) {

@@ -32,6 +32,7 @@ import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.dataset.Warning;
 import org.asyndgan.imaging.dataset.WarningCode;
+import org.asyndgan.imaging.inspect.Conventions;
 import org.asyndgan.imaging.inspect.DataProfile;
 import org.asyndgan.imaging.inspect.DatasetSummary;
 import org.asyndgan.imaging.inspect.Inspection;
@@ -237,10 +238,12 @@ class ConventionsTest {
 
         RunSettings planned = new RunPlanner(Preset.DEFAULT, Map.of()).plan(both);
 
-        assertThat(planned.conventions().compare(both)).singleElement().satisfies(warning -> {
-            assertThat(warning.code()).isEqualTo(fault);
-            assertThat(warning.text()).startsWith("Site faulty differs");
-        });
+        assertThat(new Conventions(planned.profile()).compare(both))
+                .singleElement()
+                .satisfies(warning -> {
+                    assertThat(warning.code()).isEqualTo(fault);
+                    assertThat(warning.text()).startsWith("Site faulty differs");
+                });
     }
 
     @Test

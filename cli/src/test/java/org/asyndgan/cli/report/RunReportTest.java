@@ -17,6 +17,8 @@ import java.util.List;
 import java.util.Map;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.cli.plan.RunFolder;
+import org.asyndgan.protocol.SiteScore;
+import org.asyndgan.segmentation.algorithm.RoundResult;
 import org.asyndgan.segmentation.evaluation.TextTable;
 import org.asyndgan.unet.TrainingSet;
 import org.asyndgan.unet.UNetScore;
@@ -63,6 +65,18 @@ class RunReportTest {
                 .hasMessageStartingWith("The folder " + folder + " cannot be written: ")
                 .hasMessageEndingWith(". Free space or fix its permissions, then start again. (ADG-624)");
         assertThat(folder.resolve("report.html")).doesNotExist();
+    }
+
+    @Test
+    void warnsAgainstTrainingOnAPoorDataSet() throws IOException {
+        var low = new SiteScore(0.3, 0.8, false, List.of());
+        var poor = new RoundResult(Map.of("mercy", low), Map.of(), Map.of("mercy", 0), 0, false, List.of());
+
+        assertThat(write(Reports.of(OURS))).content().doesNotContain("Do not train");
+        assertThat(write(Reports.of(OURS).with(poor)))
+                .content()
+                .contains("is POOR", "Do not train on it alone")
+                .doesNotContain("nnUNetv2_train");
     }
 
     @Test

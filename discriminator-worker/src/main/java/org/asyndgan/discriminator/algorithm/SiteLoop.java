@@ -17,7 +17,7 @@ import org.asyndgan.protocol.LogLostException;
 import org.asyndgan.protocol.Participation;
 import org.asyndgan.protocol.ParticipationState;
 import org.asyndgan.protocol.SiteAnswer;
-import org.asyndgan.protocol.SiteGradient;
+import org.asyndgan.protocol.SiteCorrection;
 import org.asyndgan.protocol.SiteRefusal;
 import org.asyndgan.protocol.SyntheticBatch;
 import org.asyndgan.protocol.port.SiteInbox;
@@ -187,10 +187,10 @@ public final class SiteLoop {
         }
         long stepsBefore = discriminator.steps();
         SiteAnswer answer = answerOrLeave(received.batch());
-        if (answer instanceof SiteGradient gradient) {
+        if (answer instanceof SiteCorrection correction) {
             journal.addGradient(received, stepsBefore, discriminator.steps(), denoiser.fingerprint(), logged);
             position = received.offset() + 1;
-            send(received.batch(), gradient, start);
+            send(received.batch(), correction, start);
         } else if (answer instanceof SiteRefusal refusal) {
             refuse(received.offset() + 1, refusal);
         }
@@ -258,8 +258,8 @@ public final class SiteLoop {
         position = received.offset() + 1;
         replayed++;
         if (position == journal.position() && logged < position) {
-            if (passes && answer instanceof SiteGradient gradient) {
-                send(batch, gradient, start);
+            if (passes && answer instanceof SiteCorrection correction) {
+                send(batch, correction, start);
             } else {
                 refuseAll(position, LOST_IN_RESTART);
             }
@@ -333,12 +333,12 @@ public final class SiteLoop {
         }
     }
 
-    private void send(SyntheticBatch batch, SiteGradient gradient, long startNanos) {
+    private void send(SyntheticBatch batch, SiteCorrection correction, long startNanos) {
         Duration computeTime = Duration.ofNanos(nanoTime.getAsLong() - startNanos);
         observer.sending();
-        outbox.answer(sendsRealScores ? gradient : gradient.withoutRealImages(), position);
+        outbox.answer(sendsRealScores ? correction : correction.withoutRealImages(), position);
         logged = position;
-        observer.answered(batch, gradient, computeTime);
+        observer.answered(batch, correction, computeTime);
         responderFor(batch).learnAhead();
     }
 

@@ -3,7 +3,7 @@ package org.asyndgan.discriminator.algorithm;
 import java.time.Duration;
 import org.asyndgan.discriminator.algorithm.copycheck.CopyAlarm;
 import org.asyndgan.protocol.Participation;
-import org.asyndgan.protocol.SiteGradient;
+import org.asyndgan.protocol.SiteCorrection;
 import org.asyndgan.protocol.SyntheticBatch;
 import org.asyndgan.runtime.checkpoint.SnapshotSchedule;
 
@@ -22,7 +22,7 @@ public interface SiteObserver extends SnapshotSchedule.Observer {
     default void started(long position, long replayed) {}
 
     /** Called when a batch is answered. The gradient carries the full report, including values that were not sent. */
-    default void answered(SyntheticBatch batch, SiteGradient gradient, Duration computeTime) {}
+    default void answered(SyntheticBatch batch, SiteCorrection correction, Duration computeTime) {}
 
     /** Called when a batch is refused. {@code reason} is a phrase that is printed after "the batch". */
     default void refused(long offset, String reason) {}

@@ -43,15 +43,7 @@ public record SiteDecisions(AuditLog log) {
                             + "; the run or the site's settings or data may have changed. Read it again with"
                             + " `asyndgan runs show " + run + "`, and pass the hash after \"To approve\".");
         }
-        if (!log.history().isOpen(run, seen.sha256())) {
-            throw new CodedException(
-                    ErrorCode.RUN_NOT_APPROVABLE, "Run " + run + " cannot be approved, because it is closed.");
-        }
-        if (seen.details().isEmpty()) {
-            throw new CodedException(
-                    ErrorCode.RUN_NOT_APPROVABLE,
-                    "Run " + run + " cannot be approved, because the site cannot join it: " + seen.text());
-        }
+        requireJoinable(run);
         log.append(AuditEntry.of(AuditEvent.APPROVED, by, expected)
                 .about(run, seen.sha256())
                 .withDetails(seen.details()));
@@ -89,6 +81,20 @@ public record SiteDecisions(AuditLog log) {
     /** Returns the latest review of a run. Throws ADG-437 if the site has not seen the run. */
     public RunReview review(String run) {
         return log.history().review(run);
+    }
+
+    /** Throws ADG-437 with the reason if a run is closed, or if its latest review has refused it. */
+    public void requireJoinable(String run) {
+        AuditEntry seen = log.history().seen(run);
+        if (!log.history().isOpen(run, seen.sha256())) {
+            throw new CodedException(
+                    ErrorCode.RUN_NOT_APPROVABLE, "Run " + run + " cannot be approved, because it is closed.");
+        }
+        if (seen.details().isEmpty()) {
+            throw new CodedException(
+                    ErrorCode.RUN_NOT_APPROVABLE,
+                    "Run " + run + " cannot be approved, because the site cannot join it: " + seen.text());
+        }
     }
 
     /** Throws ADG-437 if a run has finished without the site. */

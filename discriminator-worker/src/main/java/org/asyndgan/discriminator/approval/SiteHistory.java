@@ -61,7 +61,8 @@ public final class SiteHistory {
             case APPROVED, AUTO_APPROVED ->
                 openRun(entry.run(), entry.sha256()).ifPresent(run -> applyApproval(run, entry));
             case DECLINED -> applyDecline(entry);
-            case STATE, WITHDRAWN -> openRun(entry.run(), entry.sha256()).ifPresent(run -> run.applyState(entry));
+            case STATE -> openRun(entry.run(), entry.sha256()).ifPresent(run -> run.applyState(entry.text()));
+            case WITHDRAWN -> openRun(entry.run(), entry.sha256()).ifPresent(run -> run.withdraw(entry.text()));
             case CLOSED -> openRun(entry.run(), entry.sha256()).ifPresent(Run::close);
             case SHARING -> {
                 sharedData.putIfAbsent(entry.sha256(), entry.text());
@@ -116,9 +117,7 @@ public final class SiteHistory {
             }
             resumptions += isDeclined(approval.run(), approval.sha256()) ? 1 : 0;
             approvals++;
-            run.isDeclined = false;
-            // If the site is still in use, its decline was never published.
-            run.explainsPublishedDecline &= !run.isInUse;
+            run.liftDecline();
             declinedFiles.remove(approval.sha256());
             isLatestDecisionADecline = false;
             newRuns.reset();
@@ -146,8 +145,7 @@ public final class SiteHistory {
         runs.values().forEach(Run::endAutomaticApproval);
         Run run = runs.get(decline.run());
         if (run != null) {
-            run.isDeclined = true;
-            run.explainsPublishedDecline = true;
+            run.decline = Decline.IN_FORCE;
             run.approval = Optional.empty();
             run.decision = describe(decline);
         }
@@ -199,12 +197,12 @@ public final class SiteHistory {
 
     /** A decline applies to every run file of that name, so that a centre cannot bypass it by swapping the file. */
     public synchronized boolean isDeclined(String name, String sha256) {
-        return declinedFiles.contains(sha256) || (runs.containsKey(name) && runs.get(name).isDeclined);
+        return declinedFiles.contains(sha256) || (runs.containsKey(name) && runs.get(name).decline == Decline.IN_FORCE);
     }
 
     /** Whether a decline in this log may be the site's latest manifest, even if the run has been approved again. */
     public synchronized boolean explainsPublishedDecline(String name) {
-        return runs.containsKey(name) && runs.get(name).explainsPublishedDecline;
+        return runs.containsKey(name) && runs.get(name).decline != Decline.NONE;
     }
 
     /** Returns the entry, by a person or automatic, that currently approves a run file under these terms. */
@@ -255,7 +253,7 @@ public final class SiteHistory {
         return hasJoined(name)
                 && run.isOpen
                 && !isDeclined(name, run.seen.sha256())
-                && !run.state.startsWith(ParticipationState.FAILED.label())
+                && !run.isIn(ParticipationState.FAILED)
                 && run.hasRounds();
     }
 
@@ -362,12 +360,21 @@ public final class SiteHistory {
         return run != null && run.isOpen && run.seen.sha256().equals(sha256) ? Optional.of(run) : Optional.empty();
     }
 
+    /** Where the decline of a run stands. */
+    private enum Decline {
+        /** The run is not declined, so a decline on the brokers is one that the log has lost. */
+        NONE,
+        /** The run is declined until a person approves it. */
+        IN_FORCE,
+        /** The run is no longer declined, but the site's latest manifest may still say so. */
+        ONLY_ON_BROKERS
+    }
+
     private static final class Run {
         AuditEntry seen;
         long reviews;
         boolean isOpen;
-        boolean isDeclined;
-        boolean explainsPublishedDecline;
+        Decline decline = Decline.NONE;
         boolean isInUse;
         Optional<AuditEntry> approval = Optional.empty();
         Optional<AuditEntry> modelStored = Optional.empty();
@@ -395,19 +402,37 @@ public final class SiteHistory {
             state = "closed";
         }
 
-        void applyState(AuditEntry entry) {
-            state = entry.text();
-            explainsPublishedDecline &= isDeclined || state.startsWith(ParticipationState.DECLINED.label());
-            if (entry.type() == AuditEvent.WITHDRAWN) {
-                isInUse = false;
-                explainsPublishedDecline = true;
-            } else if (state.equals(Participation.JOINED.toString())) {
+        boolean isIn(ParticipationState wanted) {
+            return state.startsWith(wanted.label());
+        }
+
+        /** If the centre still uses the site, its decline was never published. */
+        void liftDecline() {
+            if (decline != Decline.NONE) {
+                decline = isInUse ? Decline.NONE : Decline.ONLY_ON_BROKERS;
+            }
+        }
+
+        void applyState(String next) {
+            state = next;
+            if (decline == Decline.ONLY_ON_BROKERS && !isIn(ParticipationState.DECLINED)) {
+                decline = Decline.NONE;
+            }
+            if (state.equals(Participation.JOINED.toString())) {
                 isInUse = true;
             }
         }
 
+        void withdraw(String published) {
+            state = published;
+            isInUse = false;
+            if (decline == Decline.NONE) {
+                decline = Decline.ONLY_ON_BROKERS;
+            }
+        }
+
         Optional<String> undeliveredDecline() {
-            if (!isDeclined || !isInUse) {
+            if (decline != Decline.IN_FORCE || !isInUse) {
                 return Optional.empty();
             }
             if (!isOpen) {

@@ -151,8 +151,8 @@ final class RunReviewer implements ReviewedRuns.Reviewer {
         }
         return new Review.Refusal(
                 Review.DATA_CHANGED,
-                changed + " Restore them, and the site continues within a minute. A new approval is possible only while"
-                        + " all training cases are unchanged."
+                changed + " Restore them, and the site continues within a minute. The run cannot be approved again"
+                        + " with other training cases, because the centre has their masks; to use those, ask the centre for a new run."
                         + (run.hasRounds() ? " The site stores the final model even while it waits." : "")
                         + " To withdraw, decline the run.");
     }

@@ -1,6 +1,7 @@
 package org.asyndgan.discriminator.worker;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -19,6 +20,8 @@ import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.Split;
 import org.asyndgan.imaging.dataset.Warning;
 import org.asyndgan.imaging.dataset.WarningCode;
+import org.asyndgan.imaging.inspect.Conventions;
+import org.asyndgan.imaging.inspect.DataProfile;
 import org.asyndgan.imaging.inspect.InspectedSite;
 import org.asyndgan.imaging.inspect.Inspection;
 import org.asyndgan.imaging.inspect.LabelLegend;
@@ -121,14 +124,11 @@ record SiteImages(
                 InspectedSite.load(Path.of(properties.data()), folder, run.classTable(), settings, cache, progress);
         SiteDataset dataset = skipsBody ? read.dataset().withEmptyBody() : read.dataset();
         requireSameMeaning(run, dataset);
-        List<Warning> differences = run.conventions().compare(read.summary().profile());
+        List<Warning> differences = differences(run, read.summary().profile());
         if (!differences.isEmpty()) {
             LOG.warn("Some conventions differ from the run's, which the dry run lists count={}", differences.size());
         }
 
-        if (run.image().symmetry().compareTo(read.summary().profile().symmetryLimit()) > 0) {
-            LOG.warn("A class keeps to one side of the images, but the run flips them; ask for --image-symmetry none");
-        }
         ProfileChecks.lostClasses(read.summary().profile(), settings).forEach(warning -> LOG.warn("{}", warning));
         int warnings = read.inspection().warnings().size();
         if (warnings > 0) {
@@ -149,6 +149,17 @@ record SiteImages(
                 folder,
                 LabelLegend.of(run.classTable(), read.summary()),
                 differences);
+    }
+
+    private static List<Warning> differences(RunSettings run, DataProfile site) {
+        List<Warning> differences = new ArrayList<>(new Conventions(run.profile()).compare(site));
+        if (run.image().symmetry().compareTo(site.symmetryLimit()) > 0) {
+            differences.add(
+                    new Warning(
+                            WarningCode.CLASS_POSITION,
+                            "A class keeps to one side of the images, but the run flips them. Ask the centre for --image-symmetry none."));
+        }
+        return differences;
     }
 
     /** Describes how the site's names are matched to each other and to a run's. It names files, so it is not for logs. */

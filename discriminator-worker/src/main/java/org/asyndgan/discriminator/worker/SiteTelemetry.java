@@ -16,7 +16,7 @@ import org.asyndgan.discriminator.algorithm.denoiser.DenoiserTraining;
 import org.asyndgan.discriminator.page.SiteView;
 import org.asyndgan.protocol.EventData.SiteStatus;
 import org.asyndgan.protocol.Participation;
-import org.asyndgan.protocol.SiteGradient;
+import org.asyndgan.protocol.SiteCorrection;
 import org.asyndgan.protocol.SiteReport;
 import org.asyndgan.protocol.SyntheticBatch;
 import org.asyndgan.runtime.checkpoint.SnapshotSchedule;
@@ -152,7 +152,7 @@ final class SiteTelemetry implements SiteObserver {
     }
 
     @Override
-    public void answered(SyntheticBatch batch, SiteGradient gradient, Duration computeTime) {
+    public void answered(SyntheticBatch batch, SiteCorrection gradient, Duration computeTime) {
         answers++;
         if (batch.isDraft()) {
             event(DENOISED)
@@ -166,7 +166,7 @@ final class SiteTelemetry implements SiteObserver {
         Map<String, Double> ofSynthetic = Map.of(
                 "adversarialLoss", report.adversarialLoss(),
                 "fakeScore", report.fakeScore(),
-                "gradientNorm", gradient.gradient().norm());
+                "gradientNorm", gradient.values().norm());
         Map<String, Double> all = new TreeMap<>(ofSynthetic);
         all.put("discriminatorLoss", report.discriminatorLoss().orElseThrow());
         all.put("realScore", report.realScore().orElseThrow());

@@ -20,7 +20,7 @@ import org.asyndgan.protocol.CopyCheckStatus;
 import org.asyndgan.protocol.EightBitGradient;
 import org.asyndgan.protocol.Participation;
 import org.asyndgan.protocol.SiteAnswer;
-import org.asyndgan.protocol.SiteGradient;
+import org.asyndgan.protocol.SiteCorrection;
 import org.asyndgan.protocol.SiteManifest;
 import org.asyndgan.protocol.SiteRefusal;
 import org.asyndgan.protocol.SyntheticBatch;
@@ -49,7 +49,7 @@ class CopyAlarmTest {
         run(Mode.PAUSE);
 
         assertThat(published()).isEqualTo(Participation.COPY_ALARM);
-        assertThat(topics.answers.all()).hasExactlyElementsOfTypes(SiteGradient.class, SiteRefusal.class);
+        assertThat(topics.answers.all()).hasExactlyElementsOfTypes(SiteCorrection.class, SiteRefusal.class);
         assertThat(((SiteRefusal) topics.answers.all().get(1)).reason().replace("ADG-450", ""))
                 .doesNotContainPattern("\\d");
         assertThat(topics.manifests.all())
@@ -68,7 +68,7 @@ class CopyAlarmTest {
         run(Mode.PAUSE);
 
         assertThat(topics.answers.all())
-                .hasExactlyElementsOfTypes(SiteRefusal.class, SiteGradient.class, SiteRefusal.class);
+                .hasExactlyElementsOfTypes(SiteRefusal.class, SiteCorrection.class, SiteRefusal.class);
         assertThat(alarms).extracting(CopyAlarm::image).containsExactly(3, 2);
     }
 
@@ -110,7 +110,7 @@ class CopyAlarmTest {
 
         run(Mode.PAUSE);
         assertThat(published()).isEqualTo(Participation.JOINED);
-        assertThat(topics.answers.all()).hasSize(3).hasOnlyElementsOfType(SiteGradient.class);
+        assertThat(topics.answers.all()).hasSize(3).hasOnlyElementsOfType(SiteCorrection.class);
         assertThat(alarms).isEmpty();
     }
 
@@ -144,8 +144,8 @@ class CopyAlarmTest {
         assertThat(topics.answers.all()).hasExactlyElementsOfTypes(SiteRefusal.class);
     }
 
-    private static SiteGradient asSent(SiteAnswer answer) {
-        return EightBitGradient.rounded(((SiteGradient) answer).withoutRealImages());
+    private static SiteCorrection asSent(SiteAnswer answer) {
+        return EightBitGradient.rounded(((SiteCorrection) answer).withoutRealImages());
     }
 
     private Participation published() {

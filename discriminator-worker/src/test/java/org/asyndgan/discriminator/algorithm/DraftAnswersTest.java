@@ -30,7 +30,7 @@ import org.asyndgan.protocol.NoiseLevel;
 import org.asyndgan.protocol.Participation;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SiteAnswer;
-import org.asyndgan.protocol.SiteGradient;
+import org.asyndgan.protocol.SiteCorrection;
 import org.asyndgan.protocol.SiteId;
 import org.asyndgan.protocol.SiteRefusal;
 import org.asyndgan.protocol.SyntheticBatch;
@@ -71,9 +71,9 @@ class DraftAnswersTest {
         send(draft(9));
         drain(loop);
 
-        SiteGradient answer = (SiteGradient) answers().get(0);
-        assertThat(answer.gradient().shape()).isEqualTo(run.draftBatchShape());
-        assertThat(answer.gradient().isFinite()).isTrue();
+        SiteCorrection answer = (SiteCorrection) answers().get(0);
+        assertThat(answer.values().shape()).isEqualTo(run.draftBatchShape());
+        assertThat(answer.values().isFinite()).isTrue();
         assertThat(answer.report().discriminatorSteps()).isEqualTo(1);
         assertThat(answer.report().discriminatorLoss()).isEmpty();
     }
@@ -89,10 +89,10 @@ class DraftAnswersTest {
         SyntheticBatch batch = draft(0);
         var flipped = new MaskUse(masks.ids().get(0), Dihedral.LEFT_RIGHT.element());
 
-        var answer = (SiteGradient) opened.get(0).denoiser().answer(withMask(batch, flipped));
+        var answer = (SiteCorrection) opened.get(0).denoiser().answer(withMask(batch, flipped));
 
-        for (int i = 0; i < answer.gradient().size(); i++) {
-            assertThat(Float.isNaN(answer.gradient().at(i))).isEqualTo(i % side == side - 1);
+        for (int i = 0; i < answer.values().size(); i++) {
+            assertThat(Float.isNaN(answer.values().at(i))).isEqualTo(i % side == side - 1);
         }
     }
 
@@ -124,7 +124,7 @@ class DraftAnswersTest {
         send(draft(0));
 
         assertThatThrownBy(() -> drain(start())).hasMessageContaining(ErrorCode.ANSWER_LIMIT.toString());
-        assertThat(answers()).hasSize(84).hasOnlyElementsOfType(SiteGradient.class);
+        assertThat(answers()).hasSize(84).hasOnlyElementsOfType(SiteCorrection.class);
     }
 
     @Test
@@ -134,7 +134,7 @@ class DraftAnswersTest {
         batches.forEach(this::send);
         drain(undisturbed);
         List<SiteAnswer> expected = answers();
-        assertThat(expected).hasSize(6).hasOnlyElementsOfType(SiteGradient.class);
+        assertThat(expected).hasSize(6).hasOnlyElementsOfType(SiteCorrection.class);
 
         for (int killed = 0; killed < batches.size(); killed++) {
             log = new MemoryLog(this::write);
@@ -166,7 +166,7 @@ class DraftAnswersTest {
 
         assertThat(answers()).hasSize(5);
         assertThat(((SiteRefusal) answers().get(3)).reason()).contains("has no denoiser");
-        assertThat(((SiteGradient) answers().get(4)).report().discriminatorSteps())
+        assertThat(((SiteCorrection) answers().get(4)).report().discriminatorSteps())
                 .isEqualTo(1);
     }
 
@@ -204,7 +204,7 @@ class DraftAnswersTest {
                 Collections.nCopies(8, quiet)));
         drain(loop);
 
-        assertThat(answers().subList(0, 4)).hasOnlyElementsOfType(SiteGradient.class);
+        assertThat(answers().subList(0, 4)).hasOnlyElementsOfType(SiteCorrection.class);
         assertThat(answers().get(4)).isInstanceOf(SiteRefusal.class);
         assertThat(log.of(MERCY).manifests.all()).last().satisfies(manifest -> assertThat(manifest.participation())
                 .isEqualTo(Participation.COPY_ALARM));

@@ -21,7 +21,7 @@ import org.asyndgan.protocol.Participation;
 import org.asyndgan.protocol.ParticipationState;
 import org.asyndgan.protocol.SharedMask;
 import org.asyndgan.protocol.SiteAnswer;
-import org.asyndgan.protocol.SiteGradient;
+import org.asyndgan.protocol.SiteCorrection;
 import org.asyndgan.protocol.SiteManifest;
 import org.asyndgan.protocol.SiteRefusal;
 import org.asyndgan.protocol.SiteReport;
@@ -60,7 +60,7 @@ class SiteLoopTest {
         sendBatches(1);
         drain(start());
 
-        SiteReport sent = ((SiteGradient) log.sent.get(0)).report();
+        SiteReport sent = ((SiteCorrection) log.sent.get(0)).report();
         assertThat(sent.discriminatorLoss()).isEmpty();
         assertThat(sent.realScore()).isEmpty();
         assertThat(sent.discriminatorSteps()).isEqualTo(1);
@@ -75,7 +75,7 @@ class SiteLoopTest {
         sendBatches(1);
         drain(start());
 
-        assertThat(((SiteGradient) log.sent.get(0)).report().realScore()).isPresent();
+        assertThat(((SiteCorrection) log.sent.get(0)).report().realScore()).isPresent();
     }
 
     @Test
@@ -360,10 +360,10 @@ class SiteLoopTest {
         }
     }
 
-    private List<SiteGradient> gradients() {
+    private List<SiteCorrection> gradients() {
         return log.sent.stream()
-                .filter(SiteGradient.class::isInstance)
-                .map(SiteGradient.class::cast)
+                .filter(SiteCorrection.class::isInstance)
+                .map(SiteCorrection.class::cast)
                 .toList();
     }
 
@@ -379,7 +379,7 @@ class SiteLoopTest {
             }
 
             @Override
-            public void answered(SyntheticBatch batch, SiteGradient gradient, Duration computeTime) {
+            public void answered(SyntheticBatch batch, SiteCorrection gradient, Duration computeTime) {
                 seen.add(gradient.report());
                 computeTimes.add(computeTime);
             }

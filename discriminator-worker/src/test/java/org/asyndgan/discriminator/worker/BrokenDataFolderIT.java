@@ -2,6 +2,7 @@ package org.asyndgan.discriminator.worker;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.asyndgan.discriminator.worker.TopicValues.read;
 import static org.awaitility.Awaitility.await;
 
 import java.io.ByteArrayOutputStream;
@@ -10,7 +11,6 @@ import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -31,7 +31,6 @@ import org.asyndgan.kafka.codec.Topic;
 import org.asyndgan.kafka.codec.Topics;
 import org.asyndgan.kafka.link.RunAdmin;
 import org.asyndgan.kafka.log.LinkSettings;
-import org.asyndgan.kafka.log.LogReader;
 import org.asyndgan.kafka.log.LogWriter;
 import org.asyndgan.localstack.LocalStack;
 import org.asyndgan.protocol.RoundNetwork;
@@ -160,7 +159,7 @@ class BrokenDataFolderIT {
         send(RoundNetwork.VALIDATION);
         untilStateHas("ADG-452");
         repair("joined");
-        until(() -> read(topics().replies(MERCY)).size() == 1);
+        until(() -> read(link, topics().replies(MERCY)).size() == 1);
 
         // In a round of fine-tuning, which uses the cache.
         apply(damage);
@@ -168,7 +167,7 @@ class BrokenDataFolderIT {
         reviewAgain();
         untilStateHas("ADG-452");
         repair("joined");
-        until(() -> read(topics().replies(MERCY)).size() == 2);
+        until(() -> read(link, topics().replies(MERCY)).size() == 2);
 
         // When the final model arrives. The site stores it, but scores and confirms it only after the repair.
         apply(damage);
@@ -178,14 +177,14 @@ class BrokenDataFolderIT {
         NetworkFile stored = NetworkFile.read(model(ModelFiles.FINAL));
         assertThat(stored.find(LabelLegend.METADATA, LabelLegend.class)).isPresent();
         assertThat(model("README.txt")).content().contains("NO SCORE");
-        assertThat(read(topics().replies(MERCY))).hasSize(2);
+        assertThat(read(link, topics().replies(MERCY))).hasSize(2);
         repair("closed");
         assertThat(model("README.txt")).content().contains("1 test patient");
 
         assertThat(console.toString(UTF_8)).contains("ADG-452").doesNotContain(PATIENT);
         assertThat(audit.file()).content().doesNotContain(PATIENT);
         assertThat(Stream.<Topic<?>>of(topics().sites(MERCY), topics().events(MERCY), topics().replies(MERCY)))
-                .allSatisfy(topic -> assertThat(read(topic).toString()).doesNotContain(PATIENT));
+                .allSatisfy(topic -> assertThat(read(link, topic).toString()).doesNotContain(PATIENT));
     }
 
     private void apply(Damage damage) throws IOException {
@@ -288,19 +287,5 @@ class BrokenDataFolderIT {
                 var writer = new LogWriter(link.broker(), "centre", topic.maxBytes())) {
             writer.write(Stream.of(registry.record(topic, network)));
         }
-    }
-
-    private <T> List<T> read(Topic<T> topic) {
-        List<T> all = new ArrayList<>();
-        try (var registry = new SchemaRegistry(link.registry());
-                var reader = LogReader.scanning(link.broker(), "test")) {
-            reader.scan(
-                    topic,
-                    0,
-                    reader.end(topic),
-                    record ->
-                            all.add(registry.read(topic, record.value()).valid().orElseThrow()));
-        }
-        return all;
     }
 }

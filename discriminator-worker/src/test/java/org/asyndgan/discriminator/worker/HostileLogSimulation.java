@@ -53,7 +53,7 @@ import org.asyndgan.protocol.Participation;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SharedMask;
 import org.asyndgan.protocol.SiteAnswer;
-import org.asyndgan.protocol.SiteGradient;
+import org.asyndgan.protocol.SiteCorrection;
 import org.asyndgan.protocol.SiteId;
 import org.asyndgan.protocol.SiteManifest;
 import org.asyndgan.protocol.SyntheticBatch;
@@ -366,7 +366,7 @@ class HostileLogSimulation {
             assertThat(isPaused).as("the site is paused").isFalse();
         }
 
-        private void requireSafe(SiteGradient gradient) {
+        private void requireSafe(SiteCorrection gradient) {
             requireConsent();
             assertThat(copyCheck.summary().images()).as("checked images").isEqualTo(checkedBeforePoll + 1);
             assertThat(gradient.batch()).as("the answered batch").isNotIn(log.copies);
@@ -486,7 +486,7 @@ class HostileLogSimulation {
             @Override
             public void answer(SiteAnswer answer, long position) {
                 assertThat(isApproved).as("the run is approved").isTrue();
-                if (answer instanceof SiteGradient gradient) {
+                if (answer instanceof SiteCorrection gradient) {
                     requireSafe(gradient);
                 }
                 if (dropsNextAnswer) {

@@ -118,6 +118,31 @@ class SiteImagesTest {
     }
 
     @Test
+    void saysOnlyInTheDryRunThatAClassKeepsToOneSide() throws IOException {
+        var manifest = new StringBuilder("file,split\n");
+        for (int i = 0; i < 6; i++) {
+            int radius = 9 + i;
+            write("images/doe-" + i + "_0000.nii", p -> distance(p) < radius ? 100 + p * radius % 97 : 0);
+            write("labels/doe-" + i + ".nii", p -> distance(p) < radius && p % 32 < 12 ? 1 : 0);
+            manifest.append("doe-" + i + ",train\n");
+        }
+        Files.writeString(folder.resolve("data/manifest.csv"), manifest);
+        var log = new ListAppender<ILoggingEvent>();
+        log.start();
+        Logger logger = (Logger) LoggerFactory.getLogger("org.asyndgan.discriminator");
+
+        logger.addAppender(log);
+        String text = dryRun(RUN.with("image.symmetry", "MIRROR"), Map.of("asyndgan.site.withhold-denoiser", true));
+        logger.detachAppender(log);
+
+        assertThat(text).contains("keeps to one side");
+        assertThat(log.list)
+                .extracting(ILoggingEvent::getFormattedMessage)
+                .anyMatch(line -> line.contains("conventions"))
+                .noneMatch(line -> line.contains("one side"));
+    }
+
+    @Test
     void matchesItsNamesToTheRunsAndReportsItInTheDryRun() throws IOException {
         for (int i = 0; i < 2; i++) {
             Files.delete(folder.resolve("data/labels/doe-" + i + ".nii"));

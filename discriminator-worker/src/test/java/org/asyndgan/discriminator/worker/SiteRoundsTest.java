@@ -266,7 +266,7 @@ class SiteRoundsTest implements SiteRoundLog {
             now++;
             assertThat(task.isDone()).isTrue();
             task.finish();
-            assertThat(replies).endsWith(RoundReply.empty(3, 0));
+            assertThat(replies).endsWith(RoundReply.leaving(RUN));
         }
     }
 

@@ -17,7 +17,7 @@ import org.asyndgan.protocol.EventData.SiteStatus;
 import org.asyndgan.protocol.GeneratorVersion;
 import org.asyndgan.protocol.MaskUse;
 import org.asyndgan.protocol.RunEvent;
-import org.asyndgan.protocol.SiteGradient;
+import org.asyndgan.protocol.SiteCorrection;
 import org.asyndgan.protocol.SiteId;
 import org.asyndgan.protocol.SiteReport;
 import org.asyndgan.protocol.SyntheticBatch;
@@ -42,7 +42,7 @@ class SiteTelemetryTest {
         telemetry(sends)
                 .answered(
                         new SyntheticBatch(batch, GeneratorVersion.INITIAL, List.of(new MaskUse("mask", 0)), image),
-                        new SiteGradient(
+                        new SiteCorrection(
                                 batch, GeneratorVersion.INITIAL, image, new SiteReport(0.25, 0.5, 0.75, 0.125, 1)),
                         Duration.ofMillis(3));
 

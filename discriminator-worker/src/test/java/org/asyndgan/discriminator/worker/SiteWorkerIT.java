@@ -2,6 +2,7 @@ package org.asyndgan.discriminator.worker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.asyndgan.discriminator.worker.TopicValues.read;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -52,7 +53,6 @@ import org.asyndgan.kafka.codec.Topics;
 import org.asyndgan.kafka.link.GeneratorLink;
 import org.asyndgan.kafka.link.RunAdmin;
 import org.asyndgan.kafka.log.LinkSettings;
-import org.asyndgan.kafka.log.LogReader;
 import org.asyndgan.kafka.log.LogWriter;
 import org.asyndgan.localstack.LocalStack;
 import org.asyndgan.nn.backend.Engine;
@@ -68,7 +68,7 @@ import org.asyndgan.protocol.ParticipationState;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.RunStatus;
 import org.asyndgan.protocol.SharedMask;
-import org.asyndgan.protocol.SiteGradient;
+import org.asyndgan.protocol.SiteCorrection;
 import org.asyndgan.protocol.SiteId;
 import org.asyndgan.protocol.SiteManifest;
 import org.asyndgan.protocol.SiteRefusal;
@@ -162,14 +162,14 @@ class SiteWorkerIT {
         assertThat(presences(first))
                 .containsExactly(ParticipationState.JOINED, ParticipationState.LEFT, ParticipationState.JOINED);
         assertThat(misfits).allSatisfy(run -> {
-            assertThat(read(link.topics(run).masks(MERCY))).isEmpty();
+            assertThat(read(link, link.topics(run).masks(MERCY))).isEmpty();
             assertThat(presences(run)).containsExactly(ParticipationState.DECLINED);
         });
         assertThat(Files.readString(new AuditLog(folder.resolve("state"), "mercy").file()))
                 .as("the audit log, which has the texts of log and health")
                 .contains("ADG-2")
                 .doesNotContain(".png");
-        assertThat(((SiteGradient) answers(first).get(1).answer()).report().discriminatorSteps())
+        assertThat(((SiteCorrection) answers(first).get(1).answer()).report().discriminatorSteps())
                 .isEqualTo(2);
 
         Started newer = start(Map.of());
@@ -237,9 +237,9 @@ class SiteWorkerIT {
 
             assertThat(presences(run).stream().skip(joined)).containsExactly(ParticipationState.JOINED);
             var expected =
-                    (SiteGradient) undisturbed.denoiser().answer(batch.withImages(EightBit.rounded(batch.images())));
-            assertThat(((SiteGradient) answers(run).get(0).answer()).gradient())
-                    .isEqualTo(EightBitGradient.rounded(expected).gradient());
+                    (SiteCorrection) undisturbed.denoiser().answer(batch.withImages(EightBit.rounded(batch.images())));
+            assertThat(((SiteCorrection) answers(run).get(0).answer()).values())
+                    .isEqualTo(EightBitGradient.rounded(expected).values());
             assertThat(person().log().entries())
                     .filteredOn(entry -> entry.type() == AuditEvent.DENOISER)
                     .extracting(AuditEntry::text)
@@ -292,7 +292,8 @@ class SiteWorkerIT {
 
             assertThat(Engine.fingerprint()).isNotEqualTo(engine);
             assertThat(answers(run))
-                    .extracting(sent -> ((SiteGradient) sent.answer()).report().discriminatorSteps())
+                    .extracting(
+                            sent -> ((SiteCorrection) sent.answer()).report().discriminatorSteps())
                     .containsExactly(1L, 2L, 3L);
         } finally {
             Engine.useThreads(1);
@@ -322,11 +323,11 @@ class SiteWorkerIT {
         assertThat(person().review(run.name()).summary()).contains("5 files", "ignored");
         byte[] secret = SiteSecret.read(folder.resolve("state"), MERCY);
         try (LocalSite undisturbed = LocalSite.of(run, approved, secret)) {
-            List<SyntheticBatch> batches = read(link.topics(run).synthetic(MERCY));
+            List<SyntheticBatch> batches = read(link, link.topics(run).synthetic(MERCY));
             for (int i = 0; i < 2; i++) {
-                var expected = (SiteGradient) undisturbed.discriminator().answer(batches.get(i));
-                assertThat(((SiteGradient) answers(run).get(i).answer()).gradient())
-                        .isEqualTo(EightBitGradient.rounded(expected).gradient());
+                var expected = (SiteCorrection) undisturbed.discriminator().answer(batches.get(i));
+                assertThat(((SiteCorrection) answers(run).get(i).answer()).values())
+                        .isEqualTo(EightBitGradient.rounded(expected).values());
             }
         }
     }
@@ -468,7 +469,7 @@ class SiteWorkerIT {
         paused.stop();
 
         assertThat(answers(first)).hasSize(1);
-        assertThat(read(link.topics(second).masks(MERCY))).isEmpty();
+        assertThat(read(link, link.topics(second).masks(MERCY))).isEmpty();
         assertThat(presences(second)).containsExactly(ParticipationState.PAUSED);
 
         audit.append(AuditEntry.of(AuditEvent.RESUMED, "Ada", ""));
@@ -494,11 +495,11 @@ class SiteWorkerIT {
 
         assertThat(answers(run))
                 .extracting(PositionedAnswer::answer)
-                .hasExactlyElementsOfTypes(SiteGradient.class, SiteRefusal.class);
+                .hasExactlyElementsOfTypes(SiteCorrection.class, SiteRefusal.class);
         assertThat(manifests(run).get(1).copyCheck()).isEqualTo(CopyCheckStatus.ALARM);
         assertThat(manifests(run).get(before).participation()).isEqualTo(Participation.COPY_ALARM);
         assertThat(manifests(run).get(before).copyCheck()).isEqualTo(CopyCheckStatus.ALARM);
-        assertThat(read(link.topics(run).events(MERCY)).toString()).doesNotContain("correlation");
+        assertThat(read(link, link.topics(run).events(MERCY)).toString()).doesNotContain("correlation");
         AuditLog audit = new AuditLog(folder.resolve("state"), "mercy");
         assertThat(Files.readString(audit.file())).contains("ADG-450");
         assertThat(new SiteDecisions(audit).copyAlarmPicture(run.name())).isNotEmptyFile();
@@ -506,7 +507,7 @@ class SiteWorkerIT {
         audit.append(AuditEntry.of(AuditEvent.RESUMED, "Ada", ""));
         restarted.until(() -> answers(run).size() == 3);
 
-        assertThat(answers(run).get(2).answer()).isInstanceOf(SiteGradient.class);
+        assertThat(answers(run).get(2).answer()).isInstanceOf(SiteCorrection.class);
     }
 
     /** No checksum covers a record's offset, so the brokers' operator can overwrite it in the segment file. */
@@ -528,7 +529,7 @@ class SiteWorkerIT {
 
         assertThat(answers(run))
                 .extracting(PositionedAnswer::answer)
-                .hasExactlyElementsOfTypes(SiteGradient.class, SiteRefusal.class);
+                .hasExactlyElementsOfTypes(SiteCorrection.class, SiteRefusal.class);
         assertThat(manifests(run)).extracting(SiteManifest::participation).endsWith(Participation.LOG_CONTRADICTED);
         assertThat(new AuditLog(folder.resolve("state"), "mercy").file())
                 .content()
@@ -555,7 +556,7 @@ class SiteWorkerIT {
 
         assertThat(manifests(shrunk).get(0).participation().toString()).contains("copy check", "ADG-430");
         assertThat(presences(shrunk)).containsExactly(ParticipationState.DECLINED);
-        assertThat(read(link.topics(shrunk).masks(MERCY))).isEmpty();
+        assertThat(read(link, link.topics(shrunk).masks(MERCY))).isEmpty();
         workers.get(0).until(() -> presences(usual).contains(ParticipationState.JOINED));
     }
 
@@ -612,10 +613,10 @@ class SiteWorkerIT {
         approve(run);
         site.until(() ->
                 person().review(run.name()).isApprovable() || presences(run).size() > 1);
-        assertThat(read(link.topics(run).masks(MERCY))).isEmpty();
+        assertThat(read(link, link.topics(run).masks(MERCY))).isEmpty();
         approve(run);
         site.until(() -> presences(run).contains(ParticipationState.JOINED));
-        assertThat(read(link.topics(run).masks(MERCY))).hasSize(PAIRS - 2);
+        assertThat(read(link, link.topics(run).masks(MERCY))).hasSize(PAIRS - 2);
 
         person().log().append(AuditEntry.of(AuditEvent.PAUSED, "Ada", ""));
         site.until(() -> presences(run).contains(ParticipationState.PAUSED));
@@ -648,7 +649,7 @@ class SiteWorkerIT {
         approve(second);
         answer(restarted, second, 0, 1);
 
-        assertThat(read(link.topics(second).masks(MERCY))).hasSize(PAIRS - 2);
+        assertThat(read(link, link.topics(second).masks(MERCY))).hasSize(PAIRS - 2);
         assertThat(presences(first)).endsWith(ParticipationState.DECLINED);
         assertThat(person().review("first").isApprovable()).isFalse();
         assertThat(person().examples().file("first")).doesNotExist();
@@ -695,13 +696,13 @@ class SiteWorkerIT {
                 (steps, maxSteps) -> {});
         Topics topics = link.topics(open(RUN));
         // The event is the last record that a joining site writes.
-        start(Map.of()).until(() -> !read(topics.events(MERCY)).isEmpty());
+        start(Map.of()).until(() -> !read(link, topics.events(MERCY)).isEmpty());
 
         assertThat(answers(RUN)).isEmpty();
-        assertThat(read(topics.dead(MERCY))).isEmpty();
+        assertThat(read(link, topics.dead(MERCY))).isEmpty();
         assertSame(json("manifest.json"), records(topics.sites(MERCY)).get(0), Set.of("session"));
         assertSameMasks(topics.masks(MERCY));
-        assertThat(json("events.json")).hasSameSizeAs(read(topics.events(MERCY)));
+        assertThat(json("events.json")).hasSameSizeAs(read(link, topics.events(MERCY)));
         assertSame(json("events.json").get(0), records(topics.events(MERCY)).get(0), Set.of("at"));
         assertThat(summary)
                 .isEqualTo(
@@ -718,7 +719,7 @@ class SiteWorkerIT {
     /** The folder's pictures, read as the labels of a data set, are the masks of the topic, and no file is beside them. */
     private void assertSameMasks(Topic<SharedMask> topic) throws IOException {
         Map<String, SharedMask> published = new TreeMap<>();
-        read(topic).forEach(mask -> published.put(mask.id(), mask));
+        read(link, topic).forEach(mask -> published.put(mask.id(), mask));
         JsonNode listed = json("masks.json");
         assertThat(listed).hasSize(PAIRS);
         assertThat(published).hasSize(PAIRS);
@@ -804,8 +805,8 @@ class SiteWorkerIT {
     }
 
     private void sendBatches(RunSettings run, int from, int to, FloatTensor images) {
-        List<MaskUse> uses =
-                List.of(new MaskUse(read(link.topics(run).masks(MERCY)).get(0).id(), 0));
+        List<MaskUse> uses = List.of(
+                new MaskUse(read(link, link.topics(run).masks(MERCY)).get(0).id(), 0));
         send(
                 run,
                 IntStream.range(from, to)
@@ -823,35 +824,21 @@ class SiteWorkerIT {
     }
 
     private List<ParticipationState> presences(RunSettings run) {
-        return read(link.topics(run).sites(MERCY)).stream()
+        return read(link, link.topics(run).sites(MERCY)).stream()
                 .map(manifest -> manifest.participation().state())
                 .toList();
     }
 
     private List<SiteManifest> manifests(RunSettings run) {
-        return read(link.topics(run).sites(MERCY));
+        return read(link, link.topics(run).sites(MERCY));
     }
 
     private List<PositionedAnswer> answers(RunSettings run) {
-        return read(link.topics(run).gradients(MERCY));
+        return read(link, link.topics(run).gradients(MERCY));
     }
 
     private <T> List<SpecificRecord> records(Topic<T> topic) {
-        return read(topic).stream().map(topic::encode).toList();
-    }
-
-    private <T> List<T> read(Topic<T> topic) {
-        List<T> all = new ArrayList<>();
-        try (var registry = new SchemaRegistry(link.registry());
-                var reader = LogReader.scanning(link.broker(), "test")) {
-            reader.scan(
-                    topic,
-                    0,
-                    reader.end(topic),
-                    record ->
-                            all.add(registry.read(topic, record.value()).valid().orElseThrow()));
-        }
-        return all;
+        return read(link, topic).stream().map(topic::encode).toList();
     }
 
     private Map<String, Object> settings(Map<String, Object> more) {

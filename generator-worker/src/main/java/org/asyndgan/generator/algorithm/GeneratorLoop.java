@@ -197,7 +197,7 @@ public final class GeneratorLoop {
         while (next.isPresent()) {
             boolean isFirst = generator.stage() == RunStage.JOINING;
             FoldRecord record = generator.apply(isFirst ? withEngine(next.get().record()) : next.get());
-            steps.add(new FoldStep(record, next.get().gradients()));
+            steps.add(new FoldStep(record, next.get().corrections()));
             batches.addAll(generator.generate(record.batches()));
             boolean hasMore = isAsync() && now() < lastStart && !isFinished() && inbox.poll(this::take) > 0;
             next = hasMore ? planner.next(false) : Optional.empty();

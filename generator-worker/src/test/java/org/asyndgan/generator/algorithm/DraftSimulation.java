@@ -41,7 +41,7 @@ import org.asyndgan.protocol.ParticipationState;
 import org.asyndgan.protocol.Rejection;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.RunStage;
-import org.asyndgan.protocol.SiteGradient;
+import org.asyndgan.protocol.SiteCorrection;
 import org.asyndgan.protocol.SiteId;
 import org.asyndgan.protocol.SiteManifest;
 import org.asyndgan.protocol.SiteRefusal;
@@ -112,8 +112,11 @@ class DraftSimulation {
         assertThat(generator.siteShares().get(dark.id).dataset()).isEqualTo(0.5);
     }
 
-    @Test
-    void generatesExactlyGreyImagesOnlyForASiteWithoutColoursAlsoAfterARestart() {
+    @ParameterizedTest
+    @EnumSource(names = {"REFINER", "DIRECT"})
+    void generatesExactlyGreyImagesOnlyForASiteWithoutColoursAlsoAfterARestart(
+            GeneratorKind kind, @TempDir Path folder) {
+        run = run.with(Map.of("generator.kind", kind, "generator.averaging", 0));
         run = run.with(Map.of("image.channels", List.of("R", "G", "B"), "steps", 6, "draft.steps", 4));
         dark.red = 0.05;
         start(bright, dark);
@@ -123,21 +126,23 @@ class DraftSimulation {
 
         assertThat(Grey.isGrey(render(bright, 1).get(0).image(), 0)).isTrue();
         assertThat(Grey.isGrey(render(dark, 1).get(0).image(), 0.01)).isFalse();
+        assertThat(savedWithout(Set.of(), folder).style(bright.id)).contains(generator.style(bright.id));
     }
 
     @ParameterizedTest
     @EnumSource(FoldMode.class)
     void endsWithTheDataSetOfItsReplayAfterKillsInEachStage(FoldMode mode) {
+        run = run.with(Map.of("steps", 12, "draft.steps", 6));
         run = run.with("mode", mode);
         start(bright, dark);
-        for (int step : List.of(1, 5, 11, 12, 13, 16)) {
+        for (int step : List.of(1, 3, 5, 6, 7, 10)) {
             runTo(step);
             if (step % 2 == 1) {
                 loop.snapshot();
             }
             restart();
         }
-        runTo(18);
+        runTo(12);
         List<TrainingSample> killed = render(dark, 2);
         long checksum = generator.checksum();
 
@@ -155,11 +160,12 @@ class DraftSimulation {
 
     @Test
     void aSiteWithoutADenoiserTeachesOnlyTheRefinerAndGetsNoCases() {
+        run = run.with(Map.of("steps", 8, "draft.steps", 2));
         dark.hasDenoiser = false;
         dark.mask = LabelMap.generate(SIDE, SIDE, 2, p -> p % 2);
         start(bright, dark);
 
-        runTo(18);
+        runTo(8);
 
         assertThat(log.of(dark.id).batches.all()).isNotEmpty().noneMatch(SyntheticBatch::isDraft);
         assertThat(generator.style(dark.id).draft())
@@ -173,11 +179,12 @@ class DraftSimulation {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void warnsOfAClassOnlyIfNoDenoiserHasTaughtIt(boolean isTaught) {
+        run = run.with(Map.of("steps", 6, "draft.steps", 4));
         bright.lesion = Double.NaN;
         dark.hasDenoiser = isTaught;
         start(bright, dark);
 
-        runTo(18);
+        runTo(6);
 
         assertThat(loop.publishSamples()).isTrue();
         assertThat(log.samples().all().get(0).origin().styleWarnings(run))
@@ -277,6 +284,7 @@ class DraftSimulation {
 
     @Test
     void beginsWithAQuorumThatIncludesASiteWithoutADenoiser() {
+        run = run.with(Map.of("steps", 8, "draft.steps", 2));
         run = run.with("quorum", 2);
         dark.hasDenoiser = false;
         Site silent = new Site("silent", 0);
@@ -284,7 +292,7 @@ class DraftSimulation {
         sites.add(silent);
         start(bright, dark);
 
-        runTo(18);
+        runTo(8);
 
         assertThat(generator.members()).containsOnlyKeys(bright.id, dark.id);
     }
@@ -395,8 +403,9 @@ class DraftSimulation {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {5, 13})
+    @ValueSource(ints = {2, 7})
     void repeatsTheStepsSinceItsSnapshotIfASiteIsErasedAfterAKill(int step) {
+        run = run.with(Map.of("steps", 12, "draft.steps", 6));
         start(bright, dark);
         runTo(step);
         loop.replaceSnapshot();
@@ -406,7 +415,7 @@ class DraftSimulation {
         restart();
 
         assertThat(generator.version()).isEqualTo(new GeneratorVersion(2, step));
-        runTo(18);
+        runTo(12);
         assertThat(loop.publishSamples()).isTrue();
     }
 
@@ -514,10 +523,11 @@ class DraftSimulation {
 
     @Test
     void dropsAnAnswerThatIsNoImage() {
+        run = run.with(Map.of("steps", 8, "draft.steps", 6));
         dark.error = batch -> batch.id().sequence() == 1 ? 5 : 0;
         start(bright, dark);
 
-        runTo(18);
+        runTo(8);
 
         assertThat(log.journal().all().stream().flatMap(record -> record.drops().stream()))
                 .singleElement()
@@ -686,6 +696,7 @@ class DraftSimulation {
             end.share(
                     IntStream.range(0, masks)
                             .mapToObj(i -> UnpaddedMasks.of(id, "m" + i, mask))
+                            .map(shared -> UnpaddedMasks.withGreySite(shared, red == 0))
                             .toList(),
                     () -> {});
             present(Participation.JOINED);
@@ -705,14 +716,16 @@ class DraftSimulation {
                 }
                 FloatTensor values = FloatTensor.generate(
                         i -> batch.isDraft()
-                                ? truth(i % MASK.size())
-                                        + (i / MASK.size() % run.channels() == 0 ? red : 0)
-                                        + error.applyAsDouble(batch)
-                                : pullToGrey * batch.images().at(i),
+                                ? truth(i % MASK.size()) + tint(i) + error.applyAsDouble(batch)
+                                : pullToGrey * batch.images().at(i) - tint(i),
                         batch.images().shape());
                 var report = new SiteReport(0, 0, 0, 0, 1);
-                end.answer(new SiteGradient(batch.id(), batch.generatedBy(), values, report), delivery.offset() + 1);
+                end.answer(new SiteCorrection(batch.id(), batch.generatedBy(), values, report), delivery.offset() + 1);
             }
+        }
+
+        private double tint(int element) {
+            return element / MASK.size() % run.channels() == 0 ? red : 0;
         }
 
         private double truth(int pixel) {

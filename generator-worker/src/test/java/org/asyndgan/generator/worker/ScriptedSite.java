@@ -11,7 +11,7 @@ import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.kafka.link.SiteLink;
 import org.asyndgan.protocol.CopyCheckStatus;
 import org.asyndgan.protocol.Participation;
-import org.asyndgan.protocol.SiteGradient;
+import org.asyndgan.protocol.SiteCorrection;
 import org.asyndgan.protocol.SiteId;
 import org.asyndgan.protocol.SiteManifest;
 import org.asyndgan.protocol.SiteReport;
@@ -94,7 +94,7 @@ final class ScriptedSite implements WorkerRole {
             polls = 0;
             SiteReport report = new SiteReport(0.5, 0.5, 0.5, 0.5, 1);
             link.answer(
-                    new SiteGradient(batch.id(), batch.generatedBy(), batch.images(), report),
+                    new SiteCorrection(batch.id(), batch.generatedBy(), batch.images(), report),
                     waiting.remove().offset() + 1);
             return 1;
         }

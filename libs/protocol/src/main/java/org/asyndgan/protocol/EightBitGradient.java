@@ -74,9 +74,9 @@ public record EightBitGradient(byte[] levels, double[] factors) {
     }
 
     /** Returns the answer as it would be after quantisation and dequantisation. */
-    public static SiteGradient rounded(SiteGradient answer) {
-        FloatTensor gradient = answer.gradient();
-        return new SiteGradient(
+    public static SiteCorrection rounded(SiteCorrection answer) {
+        FloatTensor gradient = answer.values();
+        return new SiteCorrection(
                 answer.batch(),
                 answer.generatedBy(),
                 of(gradient, answer.batch()).toTensor(gradient.shape()),

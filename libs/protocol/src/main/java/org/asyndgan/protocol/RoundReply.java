@@ -1,6 +1,7 @@
 package org.asyndgan.protocol;
 
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.asyndgan.base.FloatTensor;
 
 /**
@@ -8,22 +9,22 @@ import org.asyndgan.base.FloatTensor;
  *
  * @param score only for the first and the final network, if the site has enough patients
  * @param update only in a round of fine-tuning, if the site's staff have agreed to send weights
- * @param keptModel the {@link RoundNetwork#checksum} of the final model. With {@link #NO_MODEL} in the last round, the site has left early
+ * @param keptModel the {@link RoundNetwork#checksum} of the final model, once the site has stored it
  * @param sendsWeights whether the site fine-tunes, so that the trainer need not wait for weights that never come
+ * @param leaves whether the site leaves the rounds early, so that its pending updates must not be used
  */
 public record RoundReply(
         int round,
         int revision,
         Optional<SiteScore> score,
         Optional<Update> update,
-        long keptModel,
-        boolean sendsWeights) {
-
-    public static final long NO_MODEL = -1;
+        OptionalLong keptModel,
+        boolean sendsWeights,
+        boolean leaves) {
 
     /** Creates a reply that confirms no final model. */
     public RoundReply(int round, int revision, Optional<SiteScore> score, Optional<Update> update) {
-        this(round, revision, score, update, NO_MODEL, update.isPresent());
+        this(round, revision, score, update, OptionalLong.empty(), update.isPresent(), /* leaves= */ false);
     }
 
     /** Creates a reply that only tells the trainer not to wait. */
@@ -31,9 +32,33 @@ public record RoundReply(
         return new RoundReply(round, revision, Optional.empty(), Optional.empty());
     }
 
+    /** Creates the reply of a site that has stored the final model. */
+    public static RoundReply confirming(RoundNetwork model, Optional<SiteScore> score) {
+        return new RoundReply(
+                model.round(),
+                model.revision(),
+                score,
+                Optional.empty(),
+                OptionalLong.of(model.checksum()),
+                /* sendsWeights= */ false,
+                /* leaves= */ false);
+    }
+
+    /** Creates the reply of a site that leaves early. It names the final round, so no round waits for the site. */
+    public static RoundReply leaving(RunSettings run) {
+        return new RoundReply(
+                run.finalRound(),
+                0,
+                Optional.empty(),
+                Optional.empty(),
+                OptionalLong.empty(),
+                /* sendsWeights= */ false,
+                /* leaves= */ true);
+    }
+
     /** Returns a copy that says whether the site fine-tunes. */
     public RoundReply withSendsWeights(boolean sends) {
-        return new RoundReply(round, revision, score, update, keptModel, sends);
+        return new RoundReply(round, revision, score, update, keptModel, sends, leaves);
     }
 
     /**

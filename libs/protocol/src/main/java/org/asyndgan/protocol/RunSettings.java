@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.asyndgan.base.ChannelLimit;
 import org.asyndgan.imaging.dataset.Augmentation;
 import org.asyndgan.imaging.dataset.ClassTable;
 import org.asyndgan.imaging.dataset.DatasetSettings;
@@ -25,9 +26,9 @@ import org.asyndgan.imaging.image.DraftGrid;
 import org.asyndgan.imaging.image.FieldOfView;
 import org.asyndgan.imaging.image.Frame;
 import org.asyndgan.imaging.image.LabelMap;
-import org.asyndgan.imaging.inspect.ClassProfile;
-import org.asyndgan.imaging.inspect.ClassProfileText;
-import org.asyndgan.imaging.inspect.Conventions;
+import org.asyndgan.imaging.profile.ClassProfile;
+import org.asyndgan.imaging.profile.ClassProfileText;
+import org.asyndgan.imaging.profile.RunProfile;
 import org.asyndgan.imaging.volume.Plane;
 import org.asyndgan.nn.architecture.DiscriminatorArchitecture;
 import org.asyndgan.nn.architecture.DiscriminatorKind;
@@ -243,10 +244,10 @@ public record RunSettings(
     }
 
     /** What other data is compared with before it meets this run. */
-    public Conventions conventions() {
+    public RunProfile profile() {
         Map<Integer, ClassProfile> usual = ClassProfileText.parse(image.classProfiles());
         usual.keySet().retainAll(image.labels());
-        return new Conventions(classTable(), dataset(), image.sourcePixels(), usual);
+        return new RunProfile(classTable(), dataset(), image.sourcePixels(), usual);
     }
 
     /** The name of one of the K {@link #classes}. */
@@ -527,7 +528,7 @@ public record RunSettings(
 
         public ImageSettings {
             requireRange("image.size", size, 1, 2048);
-            requireRange("The number of image.channels", channels.size(), 1, Modality.MAX_CHANNELS);
+            requireRange("The number of image.channels", channels.size(), 1, ChannelLimit.MAX);
             channels = channels.stream()
                     .map(text -> Modality.parse(text).toString())
                     .toList();

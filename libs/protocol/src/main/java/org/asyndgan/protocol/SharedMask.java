@@ -19,6 +19,7 @@ import org.asyndgan.imaging.image.PackedLabels;
  * @param isCommonSize whether enough patients of the site have this field of view for it to be published
  * @param patients for each class, the count over all masks of the site; classes beyond its end have none. Every mask
  *     repeats it, so it does not tell whose mask this is, and the masks that a site has joined with fix its counts
+ * @param isGreySite whether the run has colours, but none of the site's training images has any; every mask repeats it
  */
 public record SharedMask(
         SiteId site,
@@ -29,7 +30,8 @@ public record SharedMask(
         Optional<LabelMap> unknown,
         FieldOfView fieldOfView,
         boolean isCommonSize,
-        List<PatientCount> patients) {
+        List<PatientCount> patients,
+        boolean isGreySite) {
 
     /** The budget for the {@link #packedBytes} of one site. */
     public static final long MAX_BYTES_PER_SITE = 4L << 30;

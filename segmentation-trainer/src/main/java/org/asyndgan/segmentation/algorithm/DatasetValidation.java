@@ -1,6 +1,5 @@
 package org.asyndgan.segmentation.algorithm;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
@@ -123,11 +122,23 @@ public record DatasetValidation(List<SiteScore> scores, int sites) {
     }
 
     private String unscoredClasses() {
-        List<String> omitted = new ArrayList<>(onTestPatients().get(0).omitted());
-        onTestPatients().forEach(score -> omitted.retainAll(score.omitted()));
+        List<String> omitted = scores.stream()
+                .flatMap(score -> score.omitted().stream())
+                .distinct()
+                .filter(name -> !isScored(name))
+                .toList();
         return omitted.isEmpty()
                 ? ""
-                : " It is UNVALIDATED for " + String.join(", ", omitted) + ", which no site has in five test patients.";
+                : " It is UNVALIDATED for " + String.join(", ", omitted)
+                        + ", which too few sites have in five test patients.";
+    }
+
+    /** Like a verdict, a class needs a score on test patients, and a second site's score. */
+    private boolean isScored(String className) {
+        List<SiteScore> covering = scores.stream()
+                .filter(score -> !score.omitted().contains(className))
+                .toList();
+        return covering.size() >= minVotes() && !covering.stream().allMatch(SiteScore::optimistic);
     }
 
     /** What most sites say about the data set as a whole. */

@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -101,11 +102,7 @@ public final class RoundCoordinator {
     public void pollOnce() {
         log.readReplies((site, reply) -> {
             repliesOf(site).add(reply, synthetic.revision());
-            boolean hasLeft = reply.round() == run.finalRound() && reply.keptModel() == RoundReply.NO_MODEL;
-            repliesOf(site)
-                    .updates
-                    .headMap(hasLeft ? reply.round() : current.round())
-                    .clear();
+            repliesOf(site).updates.headMap(current.round()).clear();
         });
         members = log.members();
         if (!awaited().isEmpty() && nanoTime.getAsLong() - beganAt < deadline.toNanos()) {
@@ -165,11 +162,33 @@ public final class RoundCoordinator {
         if (members.keySet().stream().noneMatch(site -> repliesOf(site).isSender())) {
             return withoutFineTuning();
         }
-        boolean isPoor = result().validation().isPoor();
-        FloatTensor weights = isPoor
-                ? current.weights().times(SHRUNK_SHARE).plus(1 - SHRUNK_SHARE, SegmentationTraining.initialWeights(run))
-                : current.weights();
-        return new RoundNetwork(1, current.revision(), isPoor, 0, weights);
+        FloatTensor shrunk =
+                current.weights().times(SHRUNK_SHARE).plus(1 - SHRUNK_SHARE, SegmentationTraining.initialWeights(run));
+        boolean isPoor = hasBegunFrom(shrunk).orElse(result().validation().isPoor());
+        return new RoundNetwork(1, current.revision(), isPoor, 0, isPoor ? shrunk : current.weights());
+    }
+
+    /**
+     * Whether the stored updates of round 1 began from the shrunk weights; empty unless most sites are past that round.
+     * They are after an erasure, which deletes the networks and a vote, so that the verdict no longer tells the start.
+     */
+    private Optional<Boolean> hasBegunFrom(FloatTensor shrunk) {
+        List<SiteReplies> past = repliedIn(1).stream()
+                .map(this::repliesOf)
+                .filter(site -> !site.hasLeft)
+                .toList();
+        List<FloatTensor> stored = past.stream()
+                .filter(site -> site.updates.containsKey(1))
+                .map(site -> site.updates.get(1).weights())
+                .toList();
+        if (stored.isEmpty() || 2 * past.size() <= members.size()) {
+            return Optional.empty();
+        }
+        long nearer = stored.stream()
+                .filter(weights -> weights.plus(-1, shrunk).norm()
+                        < weights.plus(-1, synthetic.weights()).norm())
+                .count();
+        return Optional.of(2 * nearer > stored.size());
     }
 
     private RoundNetwork withoutFineTuning() {
@@ -304,7 +323,7 @@ public final class RoundCoordinator {
         // After an erasure, the sites have scored and kept another final model than this one.
 
         List<String> absent = members.keySet().stream()
-                .filter(site -> repliesOf(site).keptModel != checksum)
+                .filter(site -> !repliesOf(site).keptModel.equals(OptionalLong.of(checksum)))
                 .map(SiteId::slug)
                 .toList();
         Map<String, SiteScore> finalScores = scoresIn(run.finalRound());
@@ -338,7 +357,8 @@ public final class RoundCoordinator {
         int lastRound = -1;
         int sentUpdates;
         boolean sendsWeights;
-        long keptModel = RoundReply.NO_MODEL;
+        boolean hasLeft;
+        OptionalLong keptModel = OptionalLong.empty();
 
         /** Ignores a repeated reply, and the content of one for another revision of the data set. */
         void add(RoundReply reply, int revision) {
@@ -350,6 +370,10 @@ public final class RoundCoordinator {
             }
             lastRound = Math.max(lastRound, reply.round());
             sendsWeights = reply.sendsWeights();
+            if (reply.leaves()) {
+                hasLeft = true;
+                updates.clear();
+            }
         }
 
         boolean isSender() {

@@ -20,6 +20,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.asyndgan.base.ChannelLimit;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FileErrors;
@@ -69,12 +70,14 @@ public record Prediction(Path images, Path weights, Path out, boolean overwrite,
      * A case that cannot be read
      * or does not fit the network is listed in the result, and does not stop the others.
      *
+     * @param loaded receives the network once it is read
      * @param progress receives the number of completed cases, with a fraction of the current one, and the number of cases
      * @throws CodedException before any work, ADG-626 if the weights are invalid, and ADG-627 if the folders
      *     are invalid or the scale is unknown; ADG-628 if a mask cannot be written
      */
-    public WrittenMasks run(BiConsumer<Double, Integer> progress) {
+    public WrittenMasks run(Consumer<NetworkFile> loaded, BiConsumer<Double, Integer> progress) {
         NetworkFile file = readWeights();
+        loaded.accept(file);
         RunSettings trained = file.run().orElseThrow(() -> unusable("the run settings are missing", null));
         RunSettings run = scale.applyTo(trained);
         var legend = new MaskLegend(
@@ -236,7 +239,7 @@ public record Prediction(Path images, Path weights, Path out, boolean overwrite,
     }
 
     /** Reads the network, or fails with ADG-626. */
-    public NetworkFile readWeights() {
+    private NetworkFile readWeights() {
         try {
             return NetworkFile.read(weights);
         } catch (IOException e) {
@@ -332,7 +335,7 @@ public record Prediction(Path images, Path weights, Path out, boolean overwrite,
                 .collect(Collectors.toSet());
         boolean hasChannelFiles = names.size() > 1 || (run.channels() > 1 && !run.isRgb());
         // Numbers beyond the last possible channel count images.
-        Predicate<String> isCase = name -> !bases.contains(name + "_000" + Modality.MAX_CHANNELS)
+        Predicate<String> isCase = name -> !bases.contains(name + "_000" + ChannelLimit.MAX)
                 && (hasChannelFiles || bases.contains(name + "_0000"));
         List<ScanFiles> cases =
                 List.copyOf(ScanFiles.group(files, isCase, names).values());

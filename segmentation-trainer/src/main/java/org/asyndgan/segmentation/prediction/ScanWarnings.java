@@ -8,6 +8,7 @@ import org.asyndgan.base.FloatTensor;
 import org.asyndgan.imaging.dataset.Scan;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.image.Resize;
+import org.asyndgan.imaging.inspect.Conventions;
 import org.asyndgan.imaging.volume.Listing;
 import org.asyndgan.imaging.volume.Slices;
 import org.asyndgan.protocol.RunSettings;
@@ -24,7 +25,7 @@ record ScanWarnings(RunSettings run, Optional<BrightnessRange> brightness) {
     /** Returns sentences that name no case, so that cases can be listed by warning. */
     List<String> of(Scan scan, LabelMap mask) {
         List<String> warnings = new ArrayList<>();
-        List<String> organs = run.conventions().unusualOrgans(scan, mask);
+        List<String> organs = new Conventions(run.profile()).unusualOrgans(scan, mask);
         if (!organs.isEmpty()) {
             warnings.add("These classes are missing, or far from their intensity, size or place in the training: "
                     + Listing.some(organs) + ". Look at the mask, and check the scan's orientation and pixel spacing.");

@@ -67,10 +67,20 @@ class DatasetValidationTest {
     void namesAClassThatNoSiteCouldScore() {
         DatasetValidation validation = of(
                 new SiteScore(0.9, 0.9, false, List.of("cyst", "tumour")),
+                new SiteScore(0.9, 0.9, true, List.of("tumour")),
                 new SiteScore(0.9, 0.9, false, List.of("tumour")));
 
         assertThat(validation.isValidated()).isFalse();
         assertThat(validation.text()).contains("UNVALIDATED for tumour,");
+    }
+
+    @Test
+    void oneSiteOfSeveralCannotValidateAClass() {
+        var honest = new SiteScore(0.9, 0.9, false, List.of("tumour"));
+
+        assertThat(of(GOOD, honest, honest).text()).contains("UNVALIDATED for tumour,");
+        assertThat(of(OPTIMISTIC, OPTIMISTIC, honest).text()).contains("UNVALIDATED for tumour,");
+        assertThat(of(GOOD, GOOD, honest).isValidated()).isTrue();
     }
 
     @Test

@@ -101,7 +101,7 @@ class RoundCoordinatorTest implements TrainerRoundLog, RoundCoordinator.Referenc
     void aSiteThatLeavesIsNeitherAwaitedNorAveraged() {
         validate(0.8);
         update(B, 30, 8);
-        reply(B, RoundReply.empty(3, 0));
+        reply(B, RoundReply.leaving(RUN));
         update(A, 10, 4);
 
         assertThat(change()).isCloseTo(4, within(0.01));
@@ -281,6 +281,38 @@ class RoundCoordinatorTest implements TrainerRoundLog, RoundCoordinator.Referenc
     }
 
     @Test
+    void anErasedVoteDoesNotChangeTheStartOfTheStoredUpdates() {
+        members.put(C, 30);
+        score(A, 0.8);
+        score(B, 0.1);
+        score(C, 0.1);
+        members().keySet().forEach(site -> update(site, 10, 4));
+        double before = change();
+
+        members.remove(C);
+        replies.removeIf(reply -> reply.getKey().equals(C));
+        networks.clear();
+        restart();
+        coordinator.pollOnce();
+        coordinator.pollOnce();
+
+        assertThat(change()).isCloseTo(before, within(0.01));
+        assertThat(warnings).isEmpty();
+        assertThat(String.join(" ", coordinator.result().warnings())).contains("scores were poor");
+    }
+
+    @Test
+    void aSiteCannotChooseTheStartWithAnEarlyUpdate() {
+        members.put(C, 30);
+        score(A, 0.8);
+        reply(A, new RoundReply(1, 0, Optional.empty(), Optional.of(new RoundReply.Update(10, constant(0.3)))));
+        reply(B, RoundReply.leaving(RUN));
+        score(C, 0.8);
+
+        assertThat(coordinator.network()).isEqualTo(new RoundNetwork(1, 0, false, 0, synthetic));
+    }
+
+    @Test
     void theScoresOfAnEarlierRevisionDoNotValidateALaterOne() {
         validate(0.8);
 
@@ -296,10 +328,12 @@ class RoundCoordinatorTest implements TrainerRoundLog, RoundCoordinator.Referenc
     }
 
     private void validate(double dice) {
+        members.keySet().forEach(site -> score(site, dice));
+    }
+
+    private void score(SiteId site, double dice) {
         var score = new SiteScore(dice, 0.8, false, List.of());
-        for (SiteId site : members.keySet()) {
-            reply(site, new RoundReply(0, 0, Optional.of(score), Optional.empty()).withSendsWeights(true));
-        }
+        reply(site, new RoundReply(0, 0, Optional.of(score), Optional.empty()).withSendsWeights(true));
     }
 
     private static RoundReply offer() {
@@ -307,8 +341,7 @@ class RoundCoordinatorTest implements TrainerRoundLog, RoundCoordinator.Referenc
     }
 
     private void keepFinalModel(SiteId site) {
-        long checksum = coordinator.network().checksum();
-        reply(site, new RoundReply(3, 0, Optional.empty(), Optional.empty(), checksum, false));
+        reply(site, RoundReply.confirming(coordinator.network(), Optional.empty()));
     }
 
     private void update(SiteId site, int patients, double change) {

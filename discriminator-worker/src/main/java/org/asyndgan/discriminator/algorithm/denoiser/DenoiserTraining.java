@@ -62,7 +62,7 @@ public final class DenoiserTraining implements AutoCloseable {
         Optional<Snapshot<State>> latest = snapshots.latest(State.class);
         if (latest.isPresent() && latest.get().state().result() != null) {
             style = Optional.ofNullable(latest.get().state().result().styleOrNull());
-            finish(restoreResult(latest.get()));
+            finish(restoreResult(latest.get()), latest.get().state().result().hasMemorised());
         } else if (mayTrain) {
             trainer = Optional.of(new GuardedTrainer(plan));
             latest.ifPresent(saved ->
@@ -125,6 +125,7 @@ public final class DenoiserTraining implements AutoCloseable {
         var saved = new Result(
                 trained.steps(),
                 trained.keptStep(),
+                trainer.orElseThrow().hasMemorised(),
                 trained.means().hasBodies(),
                 trained.means().isOutsideConstant(),
                 trained.rare(),
@@ -137,7 +138,7 @@ public final class DenoiserTraining implements AutoCloseable {
                 .with(Snapshot.WEIGHTS, trained.weights()::toArray)
                 .with(MEANS, trained.means().values()::toArray)
                 .with(RECONSTRUCTIONS, images::toArray);
-        finish(trained);
+        finish(trained, saved.hasMemorised());
         if (!snapshots.replace(maxSteps() + 1, snapshot) && passed().isPresent()) {
             verdict = Optional.of(DenoiserVerdict.NOT_SAVED);
         }
@@ -165,15 +166,14 @@ public final class DenoiserTraining implements AutoCloseable {
                 closest);
     }
 
-    private void finish(TrainedDenoiser trained) {
+    private void finish(TrainedDenoiser trained, boolean hasMemorised) {
         result = Optional.of(trained);
         if (!trained.check().passes()) {
             verdict = Optional.of(DenoiserVerdict.FAILED);
+        } else if (style.stream().allMatch(own -> own.passes(trained.keptStep()))) {
+            verdict = Optional.of(DenoiserVerdict.PASSED);
         } else {
-            verdict = Optional.of(
-                    style.stream().allMatch(own -> own.passes(trained.keptStep()))
-                            ? DenoiserVerdict.PASSED
-                            : DenoiserVerdict.POOR_STYLE);
+            verdict = Optional.of(hasMemorised ? DenoiserVerdict.MEMORISED_EARLY : DenoiserVerdict.POOR_STYLE);
         }
     }
 
@@ -266,6 +266,7 @@ public final class DenoiserTraining implements AutoCloseable {
     record Result(
             long steps,
             long keptStep,
+            boolean hasMemorised,
             boolean hasBodies,
             boolean isOutsideConstant,
             RareClasses rare,

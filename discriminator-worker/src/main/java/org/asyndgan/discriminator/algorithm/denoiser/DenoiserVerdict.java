@@ -4,6 +4,9 @@ package org.asyndgan.discriminator.algorithm.denoiser;
 public enum DenoiserVerdict {
     PASSED("it has passed the site's memorisation check"),
     FAILED("it has failed the site's memorisation check"),
+    MEMORISED_EARLY(
+            "it memorised patients before it had learnt the site's style. The data set gets no case in that style."
+                    + " More steps will not help: add patients, and ask the centre for a new run. The measurements that follow are of the last weights that had not memorised"),
     POOR_STYLE("its images were not found to show their masks. The data set gets no case in the site's style"),
     DIVERGED("its training has diverged"),
     NOT_SAVED("its weights cannot be saved"),

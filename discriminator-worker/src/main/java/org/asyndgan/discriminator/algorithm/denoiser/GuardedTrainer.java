@@ -55,6 +55,7 @@ final class GuardedTrainer implements AutoCloseable {
     private long steps;
     private boolean isCheckDue;
     private boolean isStopped;
+    private boolean hasMemorised;
 
     GuardedTrainer(DenoiserPlan plan) {
         this.plan = plan;
@@ -75,6 +76,11 @@ final class GuardedTrainer implements AutoCloseable {
 
     boolean isStopped() {
         return isStopped;
+    }
+
+    /** Whether any checkpoint has failed the check, even if an earlier one has passed it. */
+    boolean hasMemorised() {
+        return hasMemorised;
     }
 
     /** Whether to call {@link #check} next, and not {@link #train}. */
@@ -128,7 +134,8 @@ final class GuardedTrainer implements AutoCloseable {
         ReconstructionAttack attack = ReconstructionAttack.strongest(plan.run(), attacked, split, copies);
         MemorisationCheck check = attack.check();
         isCheckDue = false;
-        isStopped |= !check.passes();
+        hasMemorised |= !check.passes();
+        isStopped |= hasMemorised;
         if (!check.passes() && checkpoints.size() > 1) {
             checkpoints.remove(step);
             return Optional.empty();
@@ -151,7 +158,8 @@ final class GuardedTrainer implements AutoCloseable {
             optimizer.state().forEach((name, values) -> tensors.put(nameIn(optimizer, name), () -> values));
         }
         checkpoints.forEach((step, weights) -> tensors.put(checkpointName(step), weights::toArray));
-        return new Snapshot<>(new State(steps, isCheckDue, isStopped, List.copyOf(checkpoints.keySet())), tensors);
+        return new Snapshot<>(
+                new State(steps, isCheckDue, isStopped, hasMemorised, List.copyOf(checkpoints.keySet())), tensors);
     }
 
     void restore(Snapshot<State> snapshot) {
@@ -159,6 +167,7 @@ final class GuardedTrainer implements AutoCloseable {
         steps = state.steps();
         isCheckDue = state.isCheckDue();
         isStopped = state.isStopped();
+        hasMemorised = state.hasMemorised();
         optimizers.forEach(optimizer -> optimizer.restore(steps, name -> snapshot.tensor(nameIn(optimizer, name))));
         state.checkpoints()
                 .forEach(
@@ -180,5 +189,6 @@ final class GuardedTrainer implements AutoCloseable {
     }
 
     /** The state of a training apart from its tensors. */
-    public record State(long steps, boolean isCheckDue, boolean isStopped, List<Long> checkpoints) {}
+    public record State(
+            long steps, boolean isCheckDue, boolean isStopped, boolean hasMemorised, List<Long> checkpoints) {}
 }

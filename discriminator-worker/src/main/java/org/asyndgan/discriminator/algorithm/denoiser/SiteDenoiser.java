@@ -9,7 +9,7 @@ import org.asyndgan.base.FloatTensor;
 import org.asyndgan.discriminator.algorithm.gradient.Responder;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SiteAnswer;
-import org.asyndgan.protocol.SiteGradient;
+import org.asyndgan.protocol.SiteCorrection;
 import org.asyndgan.protocol.SiteRefusal;
 import org.asyndgan.protocol.SiteReport;
 import org.asyndgan.protocol.SyntheticBatch;
@@ -97,7 +97,7 @@ public final class SiteDenoiser implements Responder, AutoCloseable {
         Denoised denoised = denoise(batch);
         FloatTensor known = loaded.orElseThrow().denoiser().whereKnown(denoised.images(), denoised.noisy(), Float.NaN);
         var report = new SiteReport(OptionalDouble.empty(), 0, OptionalDouble.empty(), 0, ++answers);
-        return new SiteGradient(batch.id(), batch.generatedBy(), known, report);
+        return new SiteCorrection(batch.id(), batch.generatedBy(), known, report);
     }
 
     private Denoised denoise(SyntheticBatch batch) {

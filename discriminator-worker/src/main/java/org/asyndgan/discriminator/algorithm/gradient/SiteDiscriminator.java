@@ -16,7 +16,7 @@ import org.asyndgan.nn.network.Optimizer;
 import org.asyndgan.protocol.GeneratorVersion;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SiteAnswer;
-import org.asyndgan.protocol.SiteGradient;
+import org.asyndgan.protocol.SiteCorrection;
 import org.asyndgan.protocol.SiteRefusal;
 import org.asyndgan.protocol.SiteReport;
 import org.asyndgan.protocol.SyntheticBatch;
@@ -108,7 +108,7 @@ public final class SiteDiscriminator implements Responder {
         return fault.isPresent() ? new SiteRefusal(batch.id(), fault.get()) : step(batch);
     }
 
-    private SiteGradient step(SyntheticBatch batch) {
+    private SiteCorrection step(SyntheticBatch batch) {
         if (answers >= maxAnswers(run)) {
             throw new CodedException(
                     ErrorCode.ANSWER_LIMIT,
@@ -136,7 +136,7 @@ public final class SiteDiscriminator implements Responder {
         double ownLoss = 0.5 * (onReal.value() + onFake.value());
         requireFinite(ownLoss + adversarial.value(), gradient);
         var report = new SiteReport(ownLoss, adversarial.value(), onReal.realness(), onFake.realness(), answers);
-        return new SiteGradient(batch.id(), batch.generatedBy(), gradient, report);
+        return new SiteCorrection(batch.id(), batch.generatedBy(), gradient, report);
     }
 
     /** Returns the maximum number of answers in a run, which allows for as many dropped as folded gradients. */

@@ -260,7 +260,8 @@ public final class SharedMasks {
                 unknown,
                 dataset.fieldOfView(view.caseIndex()),
                 commonSizes.contains(dataset.fieldOfView(view.caseIndex())),
-                patientCounts);
+                patientCounts,
+                isGreyInRgb);
     }
 
     /** See {@link SiteDataset#smallestImageArea}. */

@@ -41,7 +41,7 @@ public final class ReplyOutbox {
                 reply.revision(),
                 reply.score().stream().toList(),
                 reply.update().map(RoundReply.Update::patients).orElse(0),
-                reply.keptModel());
+                reply.keptModel().stream().boxed().toList());
         float[] weights =
                 reply.update().map(update -> update.weights().toArray()).orElse(new float[0]);
         store.save(reply.round(), Snapshot.of(saved).with(Snapshot.WEIGHTS, () -> weights));
@@ -71,8 +71,9 @@ public final class ReplyOutbox {
                         ? Optional.of(
                                 new RoundReply.Update(saved.patients(), FloatTensor.adopt(weights, weights.length)))
                         : Optional.empty(),
-                saved.keptModel(),
-                sendsWeights);
+                saved.keptModel().stream().mapToLong(Long::longValue).findFirst(),
+                sendsWeights,
+                /* leaves= */ false);
     }
 
     /** The site's audit log, which outlasts the run's other state. */
@@ -88,6 +89,6 @@ public final class ReplyOutbox {
         void requireConsent();
     }
 
-    /** A reply without its weights. It has at most one score, and 0 patients if it has no update. */
-    record Saved(int round, int revision, List<SiteScore> score, int patients, long keptModel) {}
+    /** A reply without its weights. It has at most one score and one checksum, and 0 patients if it has no update. */
+    record Saved(int round, int revision, List<SiteScore> score, int patients, List<Long> keptModel) {}
 }

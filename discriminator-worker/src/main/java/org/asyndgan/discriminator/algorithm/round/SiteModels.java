@@ -3,16 +3,15 @@ package org.asyndgan.discriminator.algorithm.round;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.asyndgan.base.AtomicFile;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
@@ -40,14 +39,6 @@ public final class SiteModels {
     public static final String SUMMARY = "README.txt";
 
     private static final String IDENTITY = ".identity";
-
-    /** Another U-Net is recommended if its Dice exceeds the final model's by this much. */
-    private static final double CLEAR_GAIN = 0.02;
-
-    private static final List<Model> MODELS = List.of(
-            new Model(ModelFiles.FINAL, "the final model"),
-            new Model(ModelFiles.NETWORK, "the U-Net from synthetic images only"),
-            new Model(ModelFiles.OWN, "the U-Net from this site's own images"));
 
     private final RunSettings run;
     private final RoundData data;
@@ -131,7 +122,11 @@ public final class SiteModels {
     /** Keeps the final model, and returns the score that may leave the site. It may have seen the borrowed patients, so they do not count. */
     Optional<SiteScore> keepFinal(RoundNetwork network) {
         save(ModelFiles.FINAL, network.updates() > 0 ? Kind.FINAL : Kind.ASYNDGAN, network);
-        List<String> summary = summary(network);
+        Map<String, SegmentationScore> scores = new HashMap<>();
+        Stream.of(ModelFiles.FINAL, ModelFiles.NETWORK, ModelFiles.OWN)
+                .filter(this::has)
+                .forEach(file -> testScore(file).ifPresent(score -> scores.put(file, score)));
+        List<String> summary = new ModelSummary(run, data, folder, network.updates() > 0, scores).lines();
         write(SUMMARY, file -> Files.write(file, summary));
         return publishable(ModelFiles.FINAL, this::testScore, /* isOptimistic= */ false);
     }
@@ -164,47 +159,6 @@ public final class SiteModels {
                 .toList();
     }
 
-    private List<String> summary(RoundNetwork network) {
-        List<String> lines = new ArrayList<>();
-        lines.add("The final model of run " + run.name() + " is in " + folder + ". The centre says that "
-                + (network.updates() > 0
-                        ? "sites have fine-tuned it (FedAvg from a synthetic start)."
-                        : "no site has fine-tuned it, so it has seen only synthetic images."));
-        List<Model> scored = MODELS.stream()
-                .filter(model -> has(model.file()) && testScore(model.file()).isPresent())
-                .toList();
-        String obstacle = data.equals(RoundData.NONE)
-                ? "approved files are missing or have changed. `asyndgan evaluate` scores it on the files as they are now."
-                : "the site has no test patient with foreground.";
-        lines.addAll(scored.isEmpty() ? List.of("It has NO SCORE here, because " + obstacle) : scoreLines(scored));
-        Model recommended = MODELS.get(0);
-        for (Model model : scored) {
-            recommended = dice(model) > dice(recommended) + CLEAR_GAIN ? model : recommended;
-        }
-        lines.add("To segment new scans with the final model: " + command(MODELS.get(0)));
-        if (!recommended.equals(MODELS.get(0))) {
-            lines.add("On these patients, " + recommended.label() + " is BETTER: " + command(recommended));
-        }
-        return lines;
-    }
-
-    private List<String> scoreLines(List<Model> scored) {
-        int patients = testScore(ModelFiles.FINAL).orElseThrow().patients();
-        List<String> lines = new ArrayList<>();
-        lines.add("Dice on this site's " + patients + (patients == 1 ? " test patient" : " test patients")
-                + (PatientMinimum.isMetBy(patients) ? ":" : ", too few for a reliable comparison:"));
-        scored.forEach(model -> lines.add(String.format(Locale.ROOT, "  %.3f  %s", dice(model), model.label())));
-        if (!data.borrowed().isEmpty()) {
-            lines.add("The own U-Net lacks " + data.borrowed().size()
-                    + " of the training patients, who were needed to score the data set.");
-        }
-        return lines;
-    }
-
-    private String command(Model model) {
-        return "asyndgan segment --predict DIR --weights '" + folder.resolve(model.file()) + "' --out masks";
-    }
-
     /** The lines of the {@link #SUMMARY}; empty before the final model has arrived. */
     public List<String> summary() {
         try {
@@ -212,10 +166,6 @@ public final class SiteModels {
         } catch (IOException e) {
             throw unusable(e);
         }
-    }
-
-    private double dice(Model model) {
-        return testScore(model.file()).orElseThrow().dice();
     }
 
     private Optional<SegmentationScore> testScore(String file) {
@@ -266,6 +216,4 @@ public final class SiteModels {
                         + ". Free disk space or fix the folder's permissions, and restart the worker.",
                 cause);
     }
-
-    private record Model(String file, String label) {}
 }

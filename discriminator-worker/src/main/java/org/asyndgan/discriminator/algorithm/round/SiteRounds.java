@@ -8,7 +8,6 @@ import org.asyndgan.discriminator.algorithm.secret.KeyedRandom;
 import org.asyndgan.protocol.RoundNetwork;
 import org.asyndgan.protocol.RoundReply;
 import org.asyndgan.protocol.RunSettings;
-import org.asyndgan.protocol.SiteScore;
 import org.asyndgan.protocol.port.SiteRoundLog;
 import org.asyndgan.runtime.checkpoint.SnapshotSchedule;
 import org.asyndgan.unet.FineTuning;
@@ -129,9 +128,7 @@ public final class SiteRounds implements AutoCloseable {
         if (round == RoundNetwork.VALIDATION) {
             send(new RoundReply(round, network.revision(), models.validate(network), Optional.empty()));
         } else if (round == run.finalRound()) {
-            Optional<SiteScore> score = models.keepFinal(network);
-            replies.send(new RoundReply(
-                    round, network.revision(), score, Optional.empty(), network.checksum(), tuning.isPresent()));
+            send(RoundReply.confirming(network, models.keepFinal(network)));
         } else if (tuning.isEmpty()) {
             send(RoundReply.empty(round, network.revision()));
         } else if (replies.lastRound() < round - 1) {
@@ -165,7 +162,7 @@ public final class SiteRounds implements AutoCloseable {
     /** Tells the trainer not to wait for this site any more, unless it is done. That says nothing about its data, so it needs no consent. */
     public void leave() {
         if (!isDone()) {
-            log.send(RoundReply.empty(run.finalRound(), 0), () -> {});
+            log.send(RoundReply.leaving(run), () -> {});
         }
     }
 

@@ -80,6 +80,26 @@ class DenoiserTrainingTest {
     }
 
     @Test
+    void failsTheCheckIfOnlyTheGuidedAttacksDo() {
+        DenoiserPlan plan = plan(RUN, patients(6));
+        PatientSplit split = plan.split();
+        var data = new DenoiserData(RUN, plan.masks(), split);
+        CopyFinder copies = CopyFinder.forDrafts(RUN, plan.masks());
+        try (SliceDenoiser denoiser = plan.open(data.means(), data.slices())) {
+            MemorisationCheck ofEqualHalves =
+                    ReconstructionAttack.strongest(RUN, denoiser, split, copies).check();
+
+            // Only guidance uses this network.
+            denoiser.pretrained().parameters().assign(nans(plan.architecture().parameterCount()));
+            MemorisationCheck check =
+                    ReconstructionAttack.strongest(RUN, denoiser, split, copies).check();
+
+            assertThat(ofEqualHalves.passes()).isTrue();
+            assertThat(check.passes()).isFalse();
+        }
+    }
+
+    @Test
     void theSmallerHalfDecidesTheLimitAndSimilarPicturesCountOnce() {
         List<TrainingSample> frames = new ArrayList<>(patients(7));
         frames.addAll(Collections.nCopies(5, SmallSite.patient(0)));
@@ -298,6 +318,7 @@ class DenoiserTrainingTest {
                     denoiser.denoise(List.of(denoiser.slices().all().get(0).withImage(noise)), new float[] {0.1f});
 
             assertThat(Grey.isGrey(answer, 0)).isEqualTo(isGrey);
+            assertThat(plan.masks().all()).allMatch(mask -> mask.isGreySite() == isGrey);
         }
     }
 
@@ -321,11 +342,7 @@ class DenoiserTrainingTest {
 
     @Test
     void usesNoDenoiserWhoseImagesDoNotShowTheirMasksAlsoAfterARestart() {
-        // The class has the background's mean and differs only by stripes, which five steps cannot learn.
-        List<TrainingSample> striped = patients(12).stream()
-                .map(one -> one.withImage(FloatTensor.generate(
-                        p -> one.image().at(p) + 0.4 + one.labels().at(p) * (p % 2 - 1.3), 1, SIDE, SIDE)))
-                .toList();
+        List<TrainingSample> striped = stripedPatients();
         RunSettings checked = RUN.with("draft.unchecked", false);
 
         for (int start = 0; start < 2; start++) {
@@ -338,6 +355,50 @@ class DenoiserTrainingTest {
         assertThat(DenoiserTraining.completed(plan(checked.with("draft.siteSteps", 100), patients(30)))
                         .passed())
                 .isPresent();
+    }
+
+    @Test
+    void blamesMemorisationAndNotTheStyleAfterFallingBackToAnEarlyStep() {
+        DenoiserPlan plan = plan(RUN.with(Map.of("draft.unchecked", false, "draft.siteSteps", 2)), stripedPatients());
+        try (DenoiserTraining training = open(plan)) {
+            while (!training.isChecking()) {
+                training.advance();
+            }
+            training.snapshot();
+        }
+        // Weights of NaN fail the memorisation check, whatever the pre-trained ones are.
+        var saved = schedule().latest(DenoiserTraining.State.class).orElseThrow();
+        schedule()
+                .replace(
+                        2,
+                        saved.with(
+                                "checkpoint.2",
+                                () -> nans(2 * plan.architecture().parameterCount())));
+        try (DenoiserTraining killedAfterTheFailure = open(plan)) {
+            killedAfterTheFailure.advance();
+            killedAfterTheFailure.snapshot();
+        }
+
+        for (int start = 0; start < 2; start++) {
+            try (DenoiserTraining training = finish(open(plan))) {
+                assertThat(training.passed()).isEmpty();
+                assertThat(training.description())
+                        .contains("it memorised patients", "add patients", "weights of step 1.")
+                        .doesNotContain("show their masks");
+            }
+        }
+    }
+
+    /** The class has the background's mean and differs only by stripes, which five steps cannot learn. */
+    private static List<TrainingSample> stripedPatients() {
+        return patients(12).stream()
+                .map(one -> one.withImage(FloatTensor.generate(
+                        p -> one.image().at(p) + 0.4 + one.labels().at(p) * (p % 2 - 1.3), 1, SIDE, SIDE)))
+                .toList();
+    }
+
+    private static float[] nans(int count) {
+        return FloatTensor.generate(i -> Double.NaN, count).toArray();
     }
 
     @Test

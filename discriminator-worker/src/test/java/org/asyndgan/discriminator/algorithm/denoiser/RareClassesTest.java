@@ -11,7 +11,7 @@ import org.asyndgan.base.FloatTensor;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.protocol.RunSettings;
-import org.asyndgan.protocol.SiteGradient;
+import org.asyndgan.protocol.SiteCorrection;
 import org.junit.jupiter.api.Test;
 
 class RareClassesTest {
@@ -54,9 +54,9 @@ class RareClassesTest {
     private static List<Integer> unknownPixels(DenoiserPlan plan) {
         try (var denoiser = new SiteDenoiser()) {
             denoiser.load(DenoiserTraining.completed(plan));
-            var answer = (SiteGradient) denoiser.answer(SmallSite.draft(RUN, plan.masks(), 0));
+            var answer = (SiteCorrection) denoiser.answer(SmallSite.draft(RUN, plan.masks(), 0));
             return IntStream.range(0, SIDE * SIDE)
-                    .filter(p -> Float.isNaN(answer.gradient().at(p)))
+                    .filter(p -> Float.isNaN(answer.values().at(p)))
                     .boxed()
                     .toList();
         }

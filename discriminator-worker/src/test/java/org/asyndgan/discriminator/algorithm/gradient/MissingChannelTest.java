@@ -24,7 +24,7 @@ import org.asyndgan.protocol.BatchId;
 import org.asyndgan.protocol.GeneratorVersion;
 import org.asyndgan.protocol.MaskUse;
 import org.asyndgan.protocol.RunSettings;
-import org.asyndgan.protocol.SiteGradient;
+import org.asyndgan.protocol.SiteCorrection;
 import org.asyndgan.protocol.SyntheticBatch;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -115,7 +115,7 @@ class MissingChannelTest {
                         new GeneratorVersion(1, step),
                         Collections.nCopies(2, new MaskUse(site.masks().ids().get(0), 0)),
                         FloatTensor.adopt(pixels, 2, 3, SIDE, SIDE));
-                gradients.add(((SiteGradient) site.discriminator().answer(batch)).gradient());
+                gradients.add(((SiteCorrection) site.discriminator().answer(batch)).values());
             }
         }
         return gradients;
@@ -131,10 +131,10 @@ class MissingChannelTest {
             LabelMap mask =
                     site.masks().draftSample(batch.masks().get(0).mask()).labels();
 
-            FloatTensor answer = ((SiteGradient) site.denoiser().answer(batch)).gradient();
+            FloatTensor answer = ((SiteCorrection) site.denoiser().answer(batch)).values();
             SyntheticBatch other = batch.withImages(site.masks().blanked(batch.images(), 0.5f));
 
-            assertThat(((SiteGradient) site.denoiser().answer(other)).gradient())
+            assertThat(((SiteCorrection) site.denoiser().answer(other)).values())
                     .isEqualTo(answer);
             for (int i = 0; i < answer.size(); i++) {
                 if (i / PLANE % 3 == 1) {

@@ -20,7 +20,7 @@ import org.asyndgan.protocol.BatchId;
 import org.asyndgan.protocol.GeneratorVersion;
 import org.asyndgan.protocol.MaskUse;
 import org.asyndgan.protocol.RunSettings;
-import org.asyndgan.protocol.SiteGradient;
+import org.asyndgan.protocol.SiteCorrection;
 import org.asyndgan.protocol.SiteRefusal;
 import org.asyndgan.protocol.SyntheticBatch;
 import org.junit.jupiter.api.BeforeEach;
@@ -139,12 +139,12 @@ class SiteDiscriminatorTest {
                 RunSettings.DEFAULT.with(Map.of("image.size", size, "image.patch", 16, "discriminator.width", 4));
         SiteDataset dataset = TinySites.read(root.resolve("mercy"), size);
 
-        SiteGradient augmented = firstAnswer(run.with("discriminator.augmented", true), dataset);
+        SiteCorrection augmented = firstAnswer(run.with("discriminator.augmented", true), dataset);
 
         assertThat(firstAnswer(run, dataset).equals(augmented)).isEqualTo(isEnforced);
     }
 
-    private static SiteGradient firstAnswer(RunSettings run, SiteDataset dataset) {
+    private static SiteCorrection firstAnswer(RunSettings run, SiteDataset dataset) {
         try (LocalSite local = LocalSite.of(run, dataset)) {
             List<MaskUse> masks = List.of(new MaskUse(local.masks().ids().get(0), 0));
             var batch = new SyntheticBatch(
@@ -152,7 +152,7 @@ class SiteDiscriminatorTest {
                     GeneratorVersion.INITIAL,
                     masks,
                     FloatTensor.zeros(run.batchShape()));
-            return (SiteGradient) local.discriminator().answer(batch);
+            return (SiteCorrection) local.discriminator().answer(batch);
         }
     }
 
@@ -170,7 +170,7 @@ class SiteDiscriminatorTest {
                 double up = answerAfter(before, pixel, 0.5f).report().adversarialLoss();
                 double down = answerAfter(before, pixel, -0.5f).report().adversarialLoss();
 
-                assertThat((double) answerAfter(before, pixel, 0).gradient().at(pixel))
+                assertThat((double) answerAfter(before, pixel, 0).values().at(pixel))
                         .isCloseTo(up - down, within(1e-6));
             }
         }
@@ -201,8 +201,8 @@ class SiteDiscriminatorTest {
                 early.discriminator().learnAhead();
 
                 assertThat(TinySite.weights(early.discriminator())).isEqualTo(TinySite.weights(late.discriminator()));
-                assertThat(((SiteGradient) early.discriminator().answer(batch)).gradient())
-                        .isEqualTo(((SiteGradient) late.discriminator().answer(batch)).gradient());
+                assertThat(((SiteCorrection) early.discriminator().answer(batch)).values())
+                        .isEqualTo(((SiteCorrection) late.discriminator().answer(batch)).values());
             }
         }
     }
@@ -222,7 +222,7 @@ class SiteDiscriminatorTest {
     }
 
     /** Each step shows the image in another way. */
-    private SiteGradient answerAfter(int steps, int pixel, float shift) {
+    private SiteCorrection answerAfter(int steps, int pixel, float shift) {
         SiteDiscriminator fresh =
                 site.discriminator(RUN.with("discriminator.augmented", true), network -> new RecordedRates());
         float[] pixels = new float[64];
@@ -234,7 +234,7 @@ class SiteDiscriminatorTest {
         for (int step = 0; step < steps; step++) {
             fresh.answer(batch);
         }
-        return (SiteGradient) fresh.answer(batch);
+        return (SiteCorrection) fresh.answer(batch);
     }
 
     /** An optimiser that records its learning rates and changes nothing. */

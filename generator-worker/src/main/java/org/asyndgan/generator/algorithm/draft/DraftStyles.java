@@ -21,7 +21,8 @@ public record DraftStyles(
         List<SiteId> sites,
         Function<SiteId, IntensitySums> sums,
         Predicate<SiteId> hasBodies,
-        Predicate<SiteId> hasContext) {
+        Predicate<SiteId> hasContext,
+        Predicate<SiteId> isGrey) {
 
     /**
      * A site that the draft network has not learnt from borrows the style of one that it has. Preferred is a site that is
@@ -34,7 +35,7 @@ public record DraftStyles(
                         .thenComparing(other -> hasBodies.test(other) == hasBodies.test(site))
                         .thenComparingLong(answers))
                 .map(source -> own(source, learnt))
-                .orElse(DraftStyle.NONE);
+                .orElse(DraftStyle.withoutDraft(isGrey.test(site)));
     }
 
     /** A channel for which the site has never answered gets the mean of the {@code usable} sites. */
@@ -51,7 +52,7 @@ public record DraftStyles(
                 hasBodies.test(site),
                 hasBodies.test(site) && own.isBackgroundBlack(),
                 hasContext.test(site),
-                run.isRgb() && own.isGrey());
+                isGrey.test(site));
     }
 
     public boolean hasAnswersFor(int classIndex, Set<SiteId> among) {

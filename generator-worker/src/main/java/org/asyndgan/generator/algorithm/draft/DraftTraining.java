@@ -22,7 +22,6 @@ import org.asyndgan.generator.algorithm.image.DraftStyle;
 import org.asyndgan.generator.algorithm.mask.DraftMask;
 import org.asyndgan.generator.algorithm.mask.MaskLibrary;
 import org.asyndgan.imaging.image.EightBit;
-import org.asyndgan.imaging.image.Grey;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.nn.diffusion.DenoiserTrainer;
 import org.asyndgan.nn.diffusion.DenoisingNetwork;
@@ -64,9 +63,6 @@ public final class DraftTraining {
 
     /** An answer is clipped to this many σ around its image, which bounds a hostile site's loss at low noise levels. */
     private static final float MAX_DEVIATIONS = 6;
-
-    /** The 8-bit rounding of a grey answer can move two of its channels by one level each. */
-    private static final double GREY_TOLERANCE = 2.01 / 127;
 
     private final RunSettings run;
     private final MaskLibrary masks;
@@ -181,9 +177,6 @@ public final class DraftTraining {
                 .mapToObj(row -> chains.get(row).withDenoised(bounded(answer.row(row), chains.get(row))))
                 .toList();
         answered.forEach(one -> site.sums.add(one.mask().labels(), masks.hasBodies(batch.site()), one.denoised()));
-        if (run.isRgb() && !Grey.isGrey(answer, GREY_TOLERANCE)) {
-            site.sums = site.sums.withColour();
-        }
         DraftStyle style = styles().own(batch.site(), shares.keySet());
         List<NoisySample> guided = guided(answered, style);
         if (!answer.isAllNaN()) {
@@ -324,7 +317,12 @@ public final class DraftTraining {
     /** A view of the sites' current styles. */
     public DraftStyles styles() {
         return new DraftStyles(
-                run, List.copyOf(order), site -> sites.get(site).sums, masks::hasBodies, masks::hasContext);
+                run,
+                List.copyOf(order),
+                site -> sites.get(site).sums,
+                masks::hasBodies,
+                masks::hasContext,
+                masks::isGrey);
     }
 
     /** Frees the chains and the buffer after the last step. */
@@ -430,12 +428,15 @@ public final class DraftTraining {
      */
     public record State(long updates, List<SiteSummary> sites) {
 
-        public DraftStyles styles(RunSettings run, Predicate<SiteId> hasBodies) {
+        public DraftStyles styles(RunSettings run, Predicate<SiteId> hasBodies, Predicate<SiteId> isGrey) {
             List<SiteId> order = sites.stream().map(SiteSummary::site).toList();
             return new DraftStyles(
-                    run, order, site -> sites.get(order.indexOf(site)).sums(), hasBodies, site -> sites.get(
-                                    order.indexOf(site))
-                            .hasContext());
+                    run,
+                    order,
+                    site -> sites.get(order.indexOf(site)).sums(),
+                    hasBodies,
+                    site -> sites.get(order.indexOf(site)).hasContext(),
+                    isGrey);
         }
 
         /** Forgets a site's samples and mean intensities. It keeps its place, so the others keep their embeddings. */

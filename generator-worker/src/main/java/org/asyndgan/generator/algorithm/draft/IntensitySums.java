@@ -11,10 +11,9 @@ import org.asyndgan.nn.diffusion.BodyMeans;
  * @param sums [2, C], row-major
  * @param counts [2, C], row-major
  * @param classCounts the number of answered pixels of each class
- * @param hasColour whether the channels of any answer have differed, in an RGB run
  */
 @SuppressWarnings("ArrayRecordComponent") // accumulators, never compared
-public record IntensitySums(int channels, double[] sums, long[] counts, long[] classCounts, boolean hasColour) {
+public record IntensitySums(int channels, double[] sums, long[] counts, long[] classCounts) {
 
     /** Less than one level of an 8-bit answer. */
     private static final double BLACK_TOLERANCE = 1e-4;
@@ -24,21 +23,11 @@ public record IntensitySums(int channels, double[] sums, long[] counts, long[] c
                 channels,
                 new double[BodyMeans.REGIONS * channels],
                 new long[BodyMeans.REGIONS * channels],
-                new long[classes],
-                /* hasColour= */ false);
+                new long[classes]);
     }
 
     IntensitySums cleared() {
         return empty(classCounts.length, channels);
-    }
-
-    IntensitySums withColour() {
-        return new IntensitySums(channels, sums, counts, classCounts, /* hasColour= */ true);
-    }
-
-    /** Whether there have been answers for all channels, and never with a colour. */
-    boolean isGrey() {
-        return !hasColour && IntStream.range(0, channels).allMatch(c -> counts[BodyMeans.INSIDE * channels + c] > 0);
     }
 
     /** Adds an answer [C, H, W], except where it is NaN. */
@@ -65,8 +54,7 @@ public record IntensitySums(int channels, double[] sums, long[] counts, long[] c
                         .mapToDouble(i -> sums[i] + other.sums[i])
                         .toArray(),
                 sum(counts, other.counts),
-                sum(classCounts, other.classCounts),
-                hasColour || other.hasColour);
+                sum(classCounts, other.classCounts));
     }
 
     private static long[] sum(long[] left, long[] right) {

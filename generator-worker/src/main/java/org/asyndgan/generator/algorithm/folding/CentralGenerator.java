@@ -159,7 +159,7 @@ public final class CentralGenerator implements AutoCloseable {
         double progress = (double) version().step() / state.draftSteps();
         step.record().drops().forEach(drop -> own.training.drop(drop.batch()));
         for (Fold fold : step.record().folds()) {
-            own.training.fold(fold.batch(), step.gradients().get(fold.batch()).gradient(), shares, progress);
+            own.training.fold(fold.batch(), step.corrections().get(fold.batch()).values(), shares, progress);
             own.isSamplerCurrent = false;
         }
         forgetStyles();
@@ -240,7 +240,7 @@ public final class CentralGenerator implements AutoCloseable {
     private DraftStyle draftStyle(SiteId site) {
         Set<SiteId> learnt = state.learntByDraft(run.weighting());
         return drafts.map(own -> own.training.styles().ownOrBorrowed(site, learnt, state::draftAnswers))
-                .orElse(DraftStyle.NONE);
+                .orElse(DraftStyle.withoutDraft(masks.isGrey(site)));
     }
 
     /** Whether the run has a draft, but none of the denoisers that it has learnt from has answered for a class. */
@@ -334,7 +334,8 @@ public final class CentralGenerator implements AutoCloseable {
                 ofDraft.map(Snapshot::state).orElse(null),
                 members().keySet().stream()
                         .filter(site -> !isErased(site))
-                        .collect(Collectors.toMap(site -> site, masks::hasBodies)));
+                        .collect(Collectors.toMap(site -> site, masks::hasBodies)),
+                members().keySet().stream().filter(masks::isGrey).toList());
         return new Snapshot<>(saved, tensors);
     }
 
@@ -374,13 +375,15 @@ public final class CentralGenerator implements AutoCloseable {
      * @param earlierSteps the steps whose weights are still needed by open batches
      * @param draftOrNull null in a run without a draft
      * @param hasBodies for all members that are not erased, needed to generate images from the snapshot
+     * @param greySites those of them that have only grey images in a colour run
      */
     public record Saved(
             long journalPosition,
             RunState run,
             List<Long> earlierSteps,
             DraftTraining.State draftOrNull,
-            Map<SiteId, Boolean> hasBodies) {
+            Map<SiteId, Boolean> hasBodies,
+            List<SiteId> greySites) {
 
         public Saved {
             hasBodies = Collections.unmodifiableMap(new TreeMap<>(hasBodies));
@@ -390,7 +393,12 @@ public final class CentralGenerator implements AutoCloseable {
             Map<SiteId, Boolean> others = new TreeMap<>(hasBodies);
             others.remove(site);
             return new Saved(
-                    journalPosition, run, earlierSteps, draftOrNull == null ? null : draftOrNull.without(site), others);
+                    journalPosition,
+                    run,
+                    earlierSteps,
+                    draftOrNull == null ? null : draftOrNull.without(site),
+                    others,
+                    greySites.stream().filter(other -> !other.equals(site)).toList());
         }
     }
 

@@ -25,7 +25,7 @@ import org.asyndgan.protocol.GeneratorVersion;
 import org.asyndgan.protocol.Participation;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.RunStage;
-import org.asyndgan.protocol.SiteGradient;
+import org.asyndgan.protocol.SiteCorrection;
 import org.asyndgan.protocol.SiteId;
 import org.asyndgan.protocol.port.Arrival;
 import org.asyndgan.protocol.port.Arrival.Source;
@@ -158,8 +158,8 @@ public final class FoldPlanner {
         }
         var record =
                 new FoldRecord(made, policy.clipped(folds, closed), drops, changes, batches, answers.newPositions(), 0);
-        Map<BatchId, SiteGradient> gradients = new TreeMap<>();
-        due.forEach(answer -> gradients.put(answer.gradient().batch(), answer.gradient()));
+        Map<BatchId, SiteCorrection> gradients = new TreeMap<>();
+        due.forEach(answer -> gradients.put(answer.correction().batch(), answer.correction()));
         return Optional.of(new FoldStep(record, gradients));
     }
 
@@ -173,10 +173,10 @@ public final class FoldPlanner {
         Map<SiteId, Double> shares = state.shares(run.weighting());
         List<Fold> folds = new ArrayList<>();
         for (PendingAnswers.Waiting answer : due) {
-            BatchId batch = answer.gradient().batch();
+            BatchId batch = answer.correction().batch();
             long staleness = state.version().step() - state.generatedAt(batch);
             // An honest site may know no pixel of a batch. Its chains must still advance, so the answer is not dropped.
-            boolean isEmpty = answer.gradient().gradient().isAllNaN();
+            boolean isEmpty = answer.correction().values().isAllNaN();
             double weight = isEmpty ? 0 : policy.weight(shares.get(batch.site()), staleness);
             folds.add(new Fold(batch, state.generatedAt(batch), staleness, weight, answer.offset(), answer.norm()));
         }

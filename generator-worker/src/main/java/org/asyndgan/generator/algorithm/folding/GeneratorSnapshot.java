@@ -44,9 +44,9 @@ public final class GeneratorSnapshot {
         Set<SiteId> learnt = new TreeSet<>(saved.run().learntByDraft(run.weighting()));
         learnt.retainAll(hasBodies.keySet());
         DraftStyle draft = saved.draftOrNull() == null
-                ? DraftStyle.NONE
+                ? DraftStyle.withoutDraft(saved.greySites().contains(site))
                 : saved.draftOrNull()
-                        .styles(run, other -> hasBodies.getOrDefault(other, false))
+                        .styles(run, other -> hasBodies.getOrDefault(other, false), saved.greySites()::contains)
                         .ownOrBorrowed(site, learnt, saved.run()::draftAnswers);
         return Optional.ofNullable(hasBodies.get(site)).map(own -> new Style(site, own, draft));
     }

@@ -21,7 +21,7 @@ import org.asyndgan.protocol.RunSettings;
  * @param hasBodies whether the site's masks have the body class, so that class 0 is the air around the patient
  * @param isBackgroundBlack whether that air is always -1
  * @param hasContext whether the site has shared the order of its slices; if not, its denoiser has seen no context
- * @param isGrey whether the run has colours, but none of the site's answers had any
+ * @param isGrey whether the run has colours, but none of the site's images has any
  */
 public record DraftStyle(
         int index,
@@ -35,11 +35,13 @@ public record DraftStyle(
     /** The rows of the site embedding. Further sites share a row, and differ only in their means. */
     public static final int COUNT = 64;
 
-    /** The style in a run without a draft. */
-    public static final DraftStyle NONE = new DraftStyle(0, 0, List.of(), false, false, false, false);
-
     public DraftStyle {
         means = List.copyOf(means);
+    }
+
+    /** The style in a run without a draft. */
+    public static DraftStyle withoutDraft(boolean isGrey) {
+        return new DraftStyle(0, 0, List.of(), false, false, false, isGrey);
     }
 
     /** The architecture of a run's draft network; empty unless its generator is a refiner. */

@@ -29,6 +29,7 @@ record MaskHeader(
         int width,
         FieldOfView view,
         boolean isCommonSize,
+        boolean isGreySite,
         int classes,
         boolean hasUnknown,
         Optional<SlicePosition> slice,
@@ -46,6 +47,7 @@ record MaskHeader(
                 labels.width(),
                 mask.fieldOfView(),
                 mask.isCommonSize(),
+                mask.isGreySite(),
                 labels.classes(),
                 mask.unknown().isPresent(),
                 mask.slice(),
@@ -64,6 +66,7 @@ record MaskHeader(
                 out.writeInt(side);
             }
             out.writeBoolean(isCommonSize);
+            out.writeBoolean(isGreySite);
             out.writeInt(classes);
             out.writeBoolean(hasUnknown);
             out.writeBoolean(slice.isPresent());
@@ -93,6 +96,7 @@ record MaskHeader(
             int width = in.readInt();
             var view = new FieldOfView(in.readInt(), in.readInt(), in.readInt(), in.readInt());
             boolean isCommonSize = in.readBoolean();
+            boolean isGreySite = in.readBoolean();
             int classes = in.readInt();
             boolean hasUnknown = in.readBoolean();
             Optional<SlicePosition> slice = in.readBoolean()
@@ -104,7 +108,18 @@ record MaskHeader(
             }
             BitSet incomplete = BitSet.valueOf(in.readNBytes(in.available()));
             return new MaskHeader(
-                    id, offset, height, width, view, isCommonSize, classes, hasUnknown, slice, patients, incomplete);
+                    id,
+                    offset,
+                    height,
+                    width,
+                    view,
+                    isCommonSize,
+                    isGreySite,
+                    classes,
+                    hasUnknown,
+                    slice,
+                    patients,
+                    incomplete);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

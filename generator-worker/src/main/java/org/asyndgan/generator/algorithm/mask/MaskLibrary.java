@@ -190,6 +190,7 @@ public final class MaskLibrary {
         masks.frozenAt = end;
         masks.pass = -1;
         masks.contextsOrNull = null;
+        masks.isGrey = run.isRgb() && header(inUse[0]).isGreySite();
         masks.hasBodies = hasBodyClass
                 && Arrays.stream(masks.inUse).anyMatch(slot -> packed(slot).contains(BodyMask.BODY));
     }
@@ -202,6 +203,11 @@ public final class MaskLibrary {
     /** Whether a member shares body masks. */
     public boolean hasBodies(SiteId site) {
         return of(site).hasBodies;
+    }
+
+    /** Whether the run has colours, but a member's images have none, by its own report. */
+    public boolean isGrey(SiteId site) {
+        return of(site).isGrey;
     }
 
     /** Returns the number of masks that a member had shared when it joined. */
@@ -430,6 +436,7 @@ public final class MaskLibrary {
         int size;
         int distinct;
         boolean hasBodies;
+        boolean isGrey;
         boolean isErased;
         long end;
         long frozenAt = -1;

@@ -28,7 +28,7 @@ import org.asyndgan.protocol.FoldRecord.MemberChange;
 import org.asyndgan.protocol.GeneratorVersion;
 import org.asyndgan.protocol.Preview;
 import org.asyndgan.protocol.RunSettings;
-import org.asyndgan.protocol.SiteGradient;
+import org.asyndgan.protocol.SiteCorrection;
 import org.asyndgan.protocol.SiteId;
 import org.asyndgan.protocol.SiteReport;
 import org.asyndgan.protocol.SyntheticBatch;
@@ -176,8 +176,8 @@ public class CentralGeneratorTest {
         return new FoldStep(record, Map.of(batch, gradient(batch, 0, gradient)));
     }
 
-    static SiteGradient gradient(BatchId batch, long step, float... values) {
+    static SiteCorrection gradient(BatchId batch, long step, float... values) {
         FloatTensor tensor = FloatTensor.of(values, values.length, 1, 1, 1);
-        return new SiteGradient(batch, new GeneratorVersion(1, step), tensor, new SiteReport(0, 0, 0, 0, 1));
+        return new SiteCorrection(batch, new GeneratorVersion(1, step), tensor, new SiteReport(0, 0, 0, 0, 1));
     }
 }

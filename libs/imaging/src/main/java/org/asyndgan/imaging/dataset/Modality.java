@@ -22,7 +22,6 @@ import java.util.stream.Stream;
  */
 public record Modality(String name, Normalization normalization, double low, double high) {
 
-    public static final int MAX_CHANNELS = 8;
     public static final List<String> GREY = List.of("grey");
     public static final List<String> RGB = List.of("R", "G", "B");
 

@@ -42,6 +42,7 @@ public final class ImageDecoder {
     private static final String COPY_AGAIN = "Copy it again from its source.";
     private static final String LFS = "version https://git-lfs";
     private static final String BROKEN = "its content is damaged or unsupported";
+    private static final FileTags NO_TAGS = new FileTags(FileTags.Format.OTHER, Optional.empty(), false);
 
     static {
         // A disk cache would copy patient images into the temporary folder.
@@ -55,12 +56,12 @@ public final class ImageDecoder {
         return Radiograph.isOne(file) ? radiograph(file) : open(file, ImageDecoder::decode);
     }
 
-    /** Reads only the header, except of a radiograph; fails with ADG-206 if the file is not a valid image. */
+    /** Reads only the header; fails with ADG-206 if the file is not a valid image. */
     public static ImageHeader header(Path file) {
         if (Radiograph.isOne(file)) {
-            StoredImage image = radiograph(file);
-            long bytes = (long) Float.BYTES * image.height() * image.width();
-            return new ImageHeader(image.height(), image.width(), 1, bytes, image.palette(), image.orientation());
+            Radiograph.Size size = Radiograph.size(file);
+            long bytes = (long) Float.BYTES * size.height() * size.width();
+            return new ImageHeader(size.height(), size.width(), 1, bytes, Optional.empty(), NO_TAGS.orientation());
         }
         return open(file, ImageDecoder::describe);
     }
@@ -72,8 +73,7 @@ public final class ImageDecoder {
         for (int p = 0; p < image.size(); p++) {
             raster.getDataBuffer().setElem(p, image.at(p));
         }
-        var tags = new FileTags(FileTags.Format.OTHER, Optional.empty(), false);
-        return new StoredImage(raster, image.bits(), tags, Optional.empty());
+        return new StoredImage(raster, image.bits(), NO_TAGS, Optional.empty());
     }
 
     private static <T> T open(Path file, Reading<T> reading) {

@@ -11,6 +11,7 @@ import org.asyndgan.imaging.dataset.CaseFiles;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.Warning;
 import org.asyndgan.imaging.dataset.WarningCode;
+import org.asyndgan.imaging.profile.ClassProfile;
 
 /**
  * Finds the cases of one site whose label values, channels, orientation or spacing contradict those of its other cases.
@@ -106,7 +107,7 @@ final class CaseComparison {
 
     private Map<String, WarningCode> faultsAgainst(List<Case> reference) {
         Map<Integer, ClassProfile> usual =
-                ClassProfile.of(reference.stream().map(Case::sums).toList());
+                ClassSums.profiles(reference.stream().map(Case::sums).toList());
         usual.values().removeIf(one -> one.patients() < SitePair.MIN_PATIENTS);
         Grid grid = Grid.pooled(reference.stream().map(Case::grid).toList());
         Map<String, WarningCode> faults = new TreeMap<>();
@@ -139,7 +140,7 @@ final class CaseComparison {
     private record Case(String name, Grid grid, Map<Integer, ClassSums> sums) {
 
         Map<Integer, ClassProfile> classes() {
-            return ClassProfile.of(List.of(sums));
+            return ClassSums.profiles(List.of(sums));
         }
     }
 }

@@ -1,6 +1,8 @@
 package org.asyndgan.imaging.inspect;
 
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -9,6 +11,8 @@ import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 import org.asyndgan.imaging.dataset.Modality;
 import org.asyndgan.imaging.dataset.Scan;
+import org.asyndgan.imaging.profile.ClassProfile;
+import org.asyndgan.imaging.profile.Measure;
 
 /**
  * Sums over the pixels of one class in a slice, a case or a patient.
@@ -20,6 +24,35 @@ import org.asyndgan.imaging.dataset.Scan;
  */
 public record ClassSums(
         double pixels, int slices, double area, double outline, double x, double y, Map<String, Double> intensities) {
+
+    /** Returns the profile of each class, given each patient's sums by label value. */
+    static Map<Integer, ClassProfile> profiles(Collection<Map<Integer, ClassSums>> patients) {
+        Map<Integer, List<ClassSums>> byClass = new TreeMap<>();
+        for (Map<Integer, ClassSums> patient : patients) {
+            patient.forEach((value, sums) ->
+                    byClass.computeIfAbsent(value, first -> new ArrayList<>()).add(sums));
+        }
+        Map<Integer, ClassProfile> classes = new TreeMap<>();
+        byClass.forEach((value, sums) -> classes.put(value, profile(sums)));
+        return classes;
+    }
+
+    private static ClassProfile profile(List<ClassSums> patients) {
+        Map<String, Measure> intensities = new TreeMap<>();
+        for (String channel : patients.get(0).intensities().keySet()) {
+            if (patients.stream().allMatch(sums -> sums.intensities().containsKey(channel))) {
+                intensities.put(
+                        channel, Measure.of(patients, sums -> sums.intensities().get(channel) / sums.pixels()));
+            }
+        }
+        return new ClassProfile(
+                patients.size(),
+                Measure.of(patients, sums -> Math.sqrt(sums.area() / sums.slices())),
+                Measure.of(patients, sums -> 4 * sums.area() / sums.outline()),
+                Measure.of(patients, ClassSums::meanX),
+                Measure.of(patients, ClassSums::meanY),
+                intensities);
+    }
 
     /** Adds sums to a total, both by label value. */
     static void addAll(Map<Integer, ClassSums> total, Map<Integer, ClassSums> more) {

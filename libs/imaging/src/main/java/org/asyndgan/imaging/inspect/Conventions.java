@@ -10,21 +10,16 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.asyndgan.base.PatientMinimum;
 import org.asyndgan.imaging.dataset.ClassTable;
-import org.asyndgan.imaging.dataset.DatasetSettings;
 import org.asyndgan.imaging.dataset.Scan;
 import org.asyndgan.imaging.dataset.Warning;
 import org.asyndgan.imaging.dataset.WarningCode;
 import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.imaging.profile.ClassProfile;
+import org.asyndgan.imaging.profile.ClassProfileText;
+import org.asyndgan.imaging.profile.RunProfile;
 
-/**
- * How a run's classes are numbered and what they look like. Data is compared with it, as {@code inspect} compares two
- * sites, wherever it meets the run, its data set or one of its networks.
- *
- * @param sourcePixels for pictures, the side of one of the run's pixels in pixels of its typical real picture
- * @param usual by label value, with lengths in mm or in pixels of that picture; empty if the run was not planned from data
- */
-public record Conventions(
-        ClassTable classes, DatasetSettings settings, double sourcePixels, Map<Integer, ClassProfile> usual) {
+/** Compares data with a run, as {@code inspect} compares two sites, wherever it meets the run, its data set or one of its networks. */
+public record Conventions(RunProfile run) {
 
     /** The mean distance of its organs from which a mask is reported. It is low, because a network draws organs more regular than they are. */
     private static final double FAR = 6;
@@ -70,8 +65,12 @@ public record Conventions(
     }
 
     private boolean contradicts(SiteProfile site, SiteProfile other) {
-        var pair = new SitePair(moves -> "", publishable(site), publishable(other), classes.names());
-        if (settings.hasVolumes()) {
+        var pair = new SitePair(
+                moves -> "",
+                publishable(site),
+                publishable(other),
+                run.classes().names());
+        if (run.settings().hasVolumes()) {
             pair.compareViews(site.grid().fieldOfView(), other.grid().fieldOfView());
         }
         return pair.differences().stream()
@@ -80,15 +79,16 @@ public record Conventions(
 
     private Map<Integer, ClassProfile> publishable(SiteProfile site) {
         Map<Integer, ClassProfile> own = measured(site);
-        own.keySet().retainAll(classes.values());
+        own.keySet().retainAll(run.classes().values());
         own.values().removeIf(one -> !PatientMinimum.isMetBy(one.patients()));
         return own;
     }
 
     private Map<Integer, ClassProfile> measured(SiteProfile site) {
-        Map<Integer, ClassProfile> own = site.classesIn(settings.channels());
-        if (!settings.hasVolumes()) {
-            own.replaceAll((value, one) -> one.scaled(sourcePixels / ProfileChecks.pixel(site.grid(), settings)));
+        Map<Integer, ClassProfile> own = site.classesIn(run.settings().channels());
+        if (!run.settings().hasVolumes()) {
+            own.replaceAll(
+                    (value, one) -> one.scaled(run.sourcePixels() / ProfileChecks.pixel(site.grid(), run.settings())));
         }
         return own;
     }
@@ -98,9 +98,14 @@ public record Conventions(
         List<Warning> warnings = new ArrayList<>();
         data.sites().forEach((name, site) -> {
             var pair = new SitePair(
-                    moves -> site.mapping().adviceToMove(name, moves), measured(site), usual, classes.names());
-            if (settings.hasVolumes() && site.grid().hasVolumes()) {
-                pair.compareViews(site.grid().fieldOfView(), settings.imageSize() * settings.spacing());
+                    moves -> site.mapping().adviceToMove(name, moves),
+                    measured(site),
+                    run.usual(),
+                    run.classes().names());
+            if (run.settings().hasVolumes() && site.grid().hasVolumes()) {
+                pair.compareViews(
+                        site.grid().fieldOfView(),
+                        run.settings().imageSize() * run.settings().spacing());
             }
             pair.differences()
                     .forEach(difference -> warnings.add(new Warning(
@@ -117,7 +122,7 @@ public record Conventions(
                         .allMatch(value -> site.classNames().containsKey(value)
                                 && ClassTable.areOneClass(
                                         site.classNames().get(value),
-                                        classes.names().getOrDefault(value, "")));
+                                        run.classes().names().getOrDefault(value, "")));
         String text = areNamedAlike
                 ? "its values " + difference.classes()
                         + " have the run's names, but look like other classes. Check on the contact sheet of `asyndgan inspect` that its names and its orientation are right."
@@ -136,20 +141,21 @@ public record Conventions(
      */
     public List<String> unusualOrgans(Scan scan, LabelMap mask) {
         return unusualOrgans(
-                ClassSums.of(scan, p -> classes.values().get(mask.at(p)), scan.suggestedChannels()), scan.slices());
+                ClassSums.of(scan, p -> run.classes().values().get(mask.at(p)), scan.suggestedChannels()),
+                scan.slices());
     }
 
     /** The same for a mask of this many slices that is measured already, by label value. */
     public List<String> unusualOrgans(Map<Integer, ClassSums> mask, int slices) {
-        Map<Integer, ClassProfile> found = ClassProfile.of(List.of(mask));
-        boolean isWhole = settings.hasVolumes() && slices > 1;
+        Map<Integer, ClassProfile> found = ClassSums.profiles(List.of(mask));
+        boolean isWhole = run.settings().hasVolumes() && slices > 1;
         Map<String, Double> distances = new LinkedHashMap<>();
-        for (int k = 1; k < classes.classes(); k++) {
-            ClassProfile organ = usual.get(classes.values().get(k));
-            ClassProfile own = found.get(classes.values().get(k));
+        for (int k = 1; k < run.classes().classes(); k++) {
+            ClassProfile organ = run.usual().get(run.classes().values().get(k));
+            ClassProfile own = found.get(run.classes().values().get(k));
             if (organ != null && organ.isRegular() && (own != null || isWhole)) {
                 distances.put(
-                        classes.name(k),
+                        run.classes().name(k),
                         own == null ? MISSING : Math.min(MISSING, distance(own.varyingLike(organ), organ, isWhole)));
             }
         }

@@ -13,6 +13,7 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.asyndgan.base.ChannelLimit;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.PatientMinimum;
 import org.asyndgan.imaging.dataset.Augmentation;
@@ -20,6 +21,7 @@ import org.asyndgan.imaging.dataset.ClassTable;
 import org.asyndgan.imaging.dataset.DatasetException;
 import org.asyndgan.imaging.dataset.Modality;
 import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.imaging.profile.ClassProfile;
 import org.asyndgan.imaging.volume.Plane;
 
 /**
@@ -94,11 +96,11 @@ public final class DataProfile {
                             + ". Use the same values for the same classes at all sites; --label-map can remap a site's"
                             + " values.");
         }
-        if (channels().size() > Modality.MAX_CHANNELS) {
+        if (channels().size() > ChannelLimit.MAX) {
             throw new DatasetException(
                     ErrorCode.CHANNEL_MISMATCH,
                     "The sites " + where + " have the channels " + Modality.names(channels()) + ", but the limit is "
-                            + Modality.MAX_CHANNELS + ". Use the same names at all sites.");
+                            + ChannelLimit.MAX + ". Use the same names at all sites.");
         }
     }
 

@@ -7,6 +7,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.ToDoubleFunction;
 import org.asyndgan.base.PatientMinimum;
+import org.asyndgan.imaging.profile.Measure;
+import org.asyndgan.imaging.profile.ProfileLimits;
 import org.asyndgan.imaging.volume.Plane;
 
 /**
@@ -40,16 +42,17 @@ public record Grid(
     private static final double WIDENING = 1.1;
 
     public Grid {
-        SiteProfile.requireRange("the number of planes", planes.size(), 1, Plane.values().length);
+        ProfileLimits.requireRange("the number of planes", planes.size(), 1, Plane.values().length);
         planes.values()
-                .forEach(cases -> SiteProfile.requireRange("the cases of a plane", cases, 1, SiteProfile.MAX_COUNT));
+                .forEach(
+                        cases -> ProfileLimits.requireRange("the cases of a plane", cases, 1, ProfileLimits.MAX_COUNT));
         planes = Collections.unmodifiableMap(new TreeMap<>(planes));
-        SiteProfile.requireLength("pixelSpacing", pixelSpacing);
-        SiteProfile.requireLength("sliceSpacing", sliceSpacing);
-        SiteProfile.requireLength("fieldOfView", fieldOfView);
-        SiteProfile.requireRange("aspect", aspect, 1, Integer.MAX_VALUE);
-        SiteProfile.requireRange("minShorterSide", minShorterSide, 1, shorterSide);
-        SiteProfile.requireRange("maxShorterSide", maxShorterSide, shorterSide, 65_536);
+        ProfileLimits.requireLength("pixelSpacing", pixelSpacing);
+        ProfileLimits.requireLength("sliceSpacing", sliceSpacing);
+        ProfileLimits.requireLength("fieldOfView", fieldOfView);
+        ProfileLimits.requireRange("aspect", aspect, 1, Integer.MAX_VALUE);
+        ProfileLimits.requireRange("minShorterSide", minShorterSide, 1, shorterSide);
+        ProfileLimits.requireRange("maxShorterSide", maxShorterSide, shorterSide, 65_536);
     }
 
     static Grid of(CaseFacts.Grid one) {
@@ -75,7 +78,7 @@ public record Grid(
     static Grid pooled(List<Grid> grids) {
         Map<Plane, Integer> planes = new TreeMap<>();
         grids.forEach(grid -> grid.planes.forEach(
-                (plane, cases) -> planes.merge(plane, cases, (a, b) -> Math.min(SiteProfile.MAX_COUNT, a + b))));
+                (plane, cases) -> planes.merge(plane, cases, (a, b) -> Math.min(ProfileLimits.MAX_COUNT, a + b))));
         double limit = MAX_EXCESS * quantile(grids, Grid::fieldOfView, USUAL_CASES);
         return new Grid(
                 planes,

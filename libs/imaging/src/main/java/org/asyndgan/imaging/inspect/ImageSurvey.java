@@ -74,7 +74,7 @@ final class ImageSurvey {
                 filledCases.getAverage() > 0.5,
                 uprightness.found(),
                 Laterality.of(patients.values()),
-                ClassProfile.of(patients.values()));
+                ClassSums.profiles(patients.values()));
     }
 
     private static SiteProfile.ChannelSet channels(Collection<SiteProfile.ChannelSet> byPatient) {

@@ -8,6 +8,7 @@ import java.util.function.ToDoubleFunction;
 import java.util.function.ToIntFunction;
 import org.asyndgan.base.PatientMinimum;
 import org.asyndgan.imaging.dataset.Augmentation;
+import org.asyndgan.imaging.profile.ProfileLimits;
 
 /**
  * Evidence of classes that keep to one side, such as a left and a right kidney. Flipping would change their meaning.
@@ -26,8 +27,8 @@ public record Laterality(int leftRight, int upDown) {
     private static final double MIN_OFFSET = 0.05;
 
     public Laterality {
-        SiteProfile.requireRange("leftRight", leftRight, 0, SiteProfile.MAX_COUNT);
-        SiteProfile.requireRange("upDown", upDown, 0, SiteProfile.MAX_COUNT);
+        ProfileLimits.requireRange("leftRight", leftRight, 0, ProfileLimits.MAX_COUNT);
+        ProfileLimits.requireRange("upDown", upDown, 0, ProfileLimits.MAX_COUNT);
     }
 
     static Laterality of(Collection<Map<Integer, ClassSums>> patients) {

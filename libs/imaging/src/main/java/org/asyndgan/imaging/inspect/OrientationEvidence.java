@@ -2,6 +2,7 @@ package org.asyndgan.imaging.inspect;
 
 import java.util.Collection;
 import org.asyndgan.imaging.dataset.Augmentation;
+import org.asyndgan.imaging.profile.ProfileLimits;
 
 /**
  * Evidence that images have a fixed orientation, as head scans do, unlike images of cells. Each image is correlated
@@ -19,9 +20,9 @@ public record OrientationEvidence(int images, int overUpsideDown, int overTurned
     static final OrientationEvidence NONE = new OrientationEvidence(0, 0, 0);
 
     public OrientationEvidence {
-        SiteProfile.requireRange("images", images, 0, OrientationSurvey.MAX_THUMBNAILS);
-        SiteProfile.requireRange("overUpsideDown", overUpsideDown, 0, images);
-        SiteProfile.requireRange("overTurned", overTurned, 0, images);
+        ProfileLimits.requireRange("images", images, 0, OrientationSurvey.MAX_THUMBNAILS);
+        ProfileLimits.requireRange("overUpsideDown", overUpsideDown, 0, images);
+        ProfileLimits.requireRange("overTurned", overTurned, 0, images);
     }
 
     /** Returns the strongest augmentation that keeps the orientation realistic. */

@@ -20,6 +20,8 @@ import org.asyndgan.imaging.dataset.Modality;
 import org.asyndgan.imaging.dataset.Names;
 import org.asyndgan.imaging.dataset.Warning;
 import org.asyndgan.imaging.dataset.WarningCode;
+import org.asyndgan.imaging.profile.ClassProfile;
+import org.asyndgan.imaging.profile.Measure;
 
 /** The warnings that follow from the sites' profiles alone, so that {@code plan} and {@code inspect} share them. */
 public final class ProfileChecks {

@@ -7,6 +7,8 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.asyndgan.imaging.profile.ClassProfile;
+import org.asyndgan.imaging.profile.Measure;
 
 /** Formats the sites' profiles side by side. */
 public final class ProfileTable {

@@ -13,6 +13,7 @@ import java.util.TreeMap;
 import org.asyndgan.imaging.dataset.LabelMapping;
 import org.asyndgan.imaging.dataset.Warning;
 import org.asyndgan.imaging.dataset.WarningCode;
+import org.asyndgan.imaging.profile.ClassProfile;
 
 /**
  * Finds the sites that are the odd ones out: those that differ in the same respect from at least half of the sites.

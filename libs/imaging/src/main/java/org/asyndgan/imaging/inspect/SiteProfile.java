@@ -1,5 +1,8 @@
 package org.asyndgan.imaging.inspect;
 
+import static org.asyndgan.imaging.profile.ProfileLimits.MAX_COUNT;
+import static org.asyndgan.imaging.profile.ProfileLimits.requireRange;
+
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -13,6 +16,8 @@ import org.asyndgan.imaging.dataset.DatasetException;
 import org.asyndgan.imaging.dataset.LabelMapping;
 import org.asyndgan.imaging.dataset.Modality;
 import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.imaging.profile.ClassProfile;
+import org.asyndgan.imaging.profile.Measure;
 import org.asyndgan.imaging.volume.Plane;
 
 /**
@@ -51,7 +56,6 @@ public record SiteProfile(
         Laterality laterality,
         Map<Integer, ClassProfile> classes) {
 
-    static final int MAX_COUNT = 10_000_000;
     private static final int MAX_NAME = 60;
 
     public SiteProfile {
@@ -160,18 +164,6 @@ public record SiteProfile(
     private static String validName(String name) {
         String valid = name.replaceAll("[\\p{C}\\v=,]", " ").strip();
         return valid.isEmpty() ? "unnamed" : valid.substring(0, Math.min(valid.length(), MAX_NAME));
-    }
-
-    static void requireRange(String what, double value, long min, long max) {
-        if (!(value >= (double) min && value <= (double) max)) {
-            throw new IllegalArgumentException(what + " must be " + min + " to " + max);
-        }
-    }
-
-    static void requireLength(String what, double value) {
-        if (!(value > 0 && Double.isFinite(value))) {
-            throw new IllegalArgumentException(what + " must be a length above 0");
-        }
     }
 
     /**

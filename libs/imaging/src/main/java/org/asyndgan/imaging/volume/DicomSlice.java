@@ -72,7 +72,7 @@ record DicomSlice(
                 pixels.values());
     }
 
-    private static void requireSupported(DicomFile file, Use use) {
+    static void requireSupported(DicomFile file, Use use) {
         double frames = file.numbers(Element.FRAMES, 1).orElse(new double[] {1})[0];
         if (file.has(Element.SEGMENTATION_TYPE)) {
             throw file.refused(SEGMENTATION);

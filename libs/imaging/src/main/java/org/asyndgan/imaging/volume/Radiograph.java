@@ -81,6 +81,13 @@ public final class Radiograph {
                 p -> Float.isFinite(values[p]) ? (int) Math.round(Math.abs(values[p] - black) * scale) : 0);
     }
 
+    /** Returns the size of an entry without decoding its pixels, or fails like {@link #read}. */
+    public static Size size(Path entry) {
+        DicomFile file = DicomFile.read(onlyFile(entry));
+        DicomSlice.requireSupported(file, Use.IMAGE);
+        return new Size(file.number(Element.ROWS, 0), file.number(Element.COLUMNS, 0));
+    }
+
     private static Path onlyFile(Path entry) {
         List<DicomScan> scans = DicomScan.in(entry);
         if (scans.size() != 1) {
@@ -91,4 +98,7 @@ public final class Radiograph {
         }
         return scans.get(0).files().get(0);
     }
+
+    /** A size in pixels. */
+    public record Size(int height, int width) {}
 }

@@ -17,6 +17,7 @@ import java.util.TreeSet;
 import java.util.function.IntToDoubleFunction;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
+import org.asyndgan.base.ChannelLimit;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.imaging.image.RawImage;
@@ -33,8 +34,6 @@ public final class Slices {
 
     /** The key in {@code dataset.json} that declares the headers of labels unreliable. */
     public static final String BY_INDEX = "match_labels_by_index";
-
-    private static final int MAX_CHANNELS = 8;
 
     private final Path first;
     private final Geometry grid;
@@ -91,10 +90,10 @@ public final class Slices {
     }
 
     private void add(Path file, List<Volume> volumes, AxisOrder along) {
-        if (volumes.size() > MAX_CHANNELS) {
+        if (volumes.size() > ChannelLimit.MAX) {
             throw VolumeFormat.invalid(
                     file,
-                    "it holds " + volumes.size() + " volumes, but at most " + MAX_CHANNELS
+                    "it holds " + volumes.size() + " volumes, but at most " + ChannelLimit.MAX
                             + " channels are supported; split a series into one volume per file");
         }
         for (Volume volume : volumes) {

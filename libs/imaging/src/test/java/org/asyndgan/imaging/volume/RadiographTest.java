@@ -25,8 +25,6 @@ class RadiographTest {
 
     private static final int MODALITY = 0x00080060;
     private static final int PATIENT_ID = 0x00100020;
-    private static final int POSITION = 0x00200032;
-    private static final int ORIENTATION = 0x00200037;
     private static final int PHOTOMETRIC = 0x00280004;
 
     @TempDir
@@ -117,9 +115,7 @@ class RadiographTest {
     }
 
     private static DicomWriter radiograph() {
-        return new DicomWriter(1, 3, -2, -1, 0, 1, 2, 3)
-                .text(MODALITY, "CS", "DX")
-                .without(POSITION, ORIENTATION);
+        return DicomWriter.radiograph("4711", 3, -2, -1, 0, 1, 2, 3);
     }
 
     private void mask(String name) {

@@ -3,7 +3,7 @@ package org.asyndgan.kafka.codec;
 import java.util.OptionalDouble;
 import org.asyndgan.protocol.BatchId;
 import org.asyndgan.protocol.SiteAnswer;
-import org.asyndgan.protocol.SiteGradient;
+import org.asyndgan.protocol.SiteCorrection;
 import org.asyndgan.protocol.SiteId;
 import org.asyndgan.protocol.SiteRefusal;
 import org.asyndgan.protocol.SiteReport;
@@ -19,7 +19,7 @@ record AnswerCodec(PixelCodec patches, PixelCodec drafts, SiteId site)
         return new GradientMessage(
                 answer.batch().sequence(),
                 positioned.position(),
-                answer instanceof SiteGradient gradient ? field(gradient) : null,
+                answer instanceof SiteCorrection gradient ? field(gradient) : null,
                 answer instanceof SiteRefusal refusal ? refusal.reason() : null);
     }
 
@@ -31,7 +31,7 @@ record AnswerCodec(PixelCodec patches, PixelCodec drafts, SiteId site)
                 (gradient == null) != (message.getRefusal() == null), "an answer must be a gradient or a refusal");
         SiteAnswer answer = gradient == null
                 ? new SiteRefusal(batch, Fields.line(message.getRefusal()))
-                : new SiteGradient(
+                : new SiteCorrection(
                         batch,
                         Fields.decode(gradient.getGeneratedBy()),
                         (drafts.matches(gradient.getValues()) ? drafts : patches).gradient(gradient.getValues()),
@@ -50,7 +50,7 @@ record AnswerCodec(PixelCodec patches, PixelCodec drafts, SiteId site)
         return Math.max(patches.batchBytes(factors), drafts.batchBytes(factors));
     }
 
-    private static GradientField field(SiteGradient gradient) {
+    private static GradientField field(SiteCorrection gradient) {
         SiteReport report = gradient.report();
         return new GradientField(
                 Fields.encode(gradient.generatedBy()),

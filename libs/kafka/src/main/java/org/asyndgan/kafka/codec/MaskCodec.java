@@ -27,7 +27,8 @@ record MaskCodec(PixelCodec pixels, SiteId site) implements Codec<SharedMask, Ma
                 mask.isCommonSize(),
                 mask.patients().stream()
                         .map(count -> new PatientCountField(count.shown(), count.annotated(), count.complete()))
-                        .toList());
+                        .toList(),
+                mask.isGreySite());
     }
 
     @Override
@@ -45,7 +46,8 @@ record MaskCodec(PixelCodec pixels, SiteId site) implements Codec<SharedMask, Ma
                 message.getCommonSize(),
                 message.getPatients().stream()
                         .map(count -> new PatientCount(count.getShown(), count.getAnnotated(), count.getComplete()))
-                        .toList());
+                        .toList(),
+                message.getGreySite());
     }
 
     @Override

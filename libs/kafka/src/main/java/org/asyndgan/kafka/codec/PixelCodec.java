@@ -9,7 +9,7 @@ import org.asyndgan.imaging.image.FieldOfView;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.protocol.EightBitGradient;
 import org.asyndgan.protocol.RunSettings;
-import org.asyndgan.protocol.SiteGradient;
+import org.asyndgan.protocol.SiteCorrection;
 import org.asyndgan.schemas.FieldOfViewField;
 import org.asyndgan.schemas.LabelsField;
 import org.asyndgan.schemas.TensorField;
@@ -62,10 +62,9 @@ record PixelCodec(int batchSize, int channels, int size, int classes) {
         return tensor(images, List.of(), EightBit.encode(images));
     }
 
-    static TensorField encode(SiteGradient answer) {
-        EightBitGradient rounded = EightBitGradient.of(answer.gradient(), answer.batch());
-        return tensor(
-                answer.gradient(), Arrays.stream(rounded.factors()).boxed().toList(), rounded.levels());
+    static TensorField encode(SiteCorrection answer) {
+        EightBitGradient rounded = EightBitGradient.of(answer.values(), answer.batch());
+        return tensor(answer.values(), Arrays.stream(rounded.factors()).boxed().toList(), rounded.levels());
     }
 
     private static TensorField tensor(FloatTensor shaped, List<Double> factors, byte[] data) {

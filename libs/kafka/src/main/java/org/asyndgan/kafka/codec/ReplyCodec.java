@@ -2,6 +2,7 @@ package org.asyndgan.kafka.codec;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.IntStream;
 import org.asyndgan.imaging.dataset.ClassTable;
 import org.asyndgan.protocol.RoundReply;
@@ -12,17 +13,20 @@ import org.asyndgan.schemas.UpdateField;
 
 record ReplyCodec(WeightCodec weights) implements Codec<RoundReply, ReplyMessage> {
 
+    private static final long NO_MODEL = -1;
+
     @Override
     public ReplyMessage encode(RoundReply reply) {
         return new ReplyMessage(
                 reply.round(),
                 reply.revision(),
-                reply.keptModel(),
+                reply.keptModel().orElse(NO_MODEL),
                 reply.score().map(this::encodeScore).orElse(null),
                 reply.update()
                         .map(update -> new UpdateField(update.patients(), weights.encode(update.weights())))
                         .orElse(null),
-                reply.sendsWeights());
+                reply.sendsWeights(),
+                reply.leaves());
     }
 
     @Override
@@ -34,8 +38,9 @@ record ReplyCodec(WeightCodec weights) implements Codec<RoundReply, ReplyMessage
                 Optional.ofNullable(message.getUpdate())
                         .map(update ->
                                 new RoundReply.Update(update.getPatients(), weights.decode(update.getWeights()))),
-                message.getKeptModel(),
-                message.getSendsWeights());
+                message.getKeptModel() == NO_MODEL ? OptionalLong.empty() : OptionalLong.of(message.getKeptModel()),
+                message.getSendsWeights(),
+                message.getLeaves());
     }
 
     private SiteScoreField encodeScore(SiteScore score) {

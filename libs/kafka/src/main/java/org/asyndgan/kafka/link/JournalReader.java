@@ -24,7 +24,7 @@ import org.asyndgan.protocol.LogLostException;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SharedMask;
 import org.asyndgan.protocol.SiteAnswer;
-import org.asyndgan.protocol.SiteGradient;
+import org.asyndgan.protocol.SiteCorrection;
 import org.asyndgan.protocol.SiteId;
 import org.asyndgan.protocol.port.RunLog;
 
@@ -99,7 +99,7 @@ public final class JournalReader implements RunLog, AutoCloseable {
 
     /** Reads a gradient; fails with ADG-123 if the record at this offset is not a gradient. */
     @Override
-    public SiteGradient read(SiteId site, long offset) {
+    public SiteCorrection read(SiteId site, long offset) {
         Topic<PositionedAnswer> topic = topics.gradients(site);
         if (offset >= gradientEnds.getOrDefault(site, 0L)) {
             gradientEnds.put(site, endOf(topic));
@@ -108,8 +108,8 @@ public final class JournalReader implements RunLog, AutoCloseable {
                 offset < gradientEnds.get(site) ? sites.at(topic, offset) : Optional.empty();
         var record = found.orElseThrow(() -> new LogLostException("Topic " + topic.name()
                 + " no longer holds the gradient at offset " + offset + ", which the journal references."));
-        if (decode(topic, record).answer() instanceof SiteGradient gradient) {
-            return gradient;
+        if (decode(topic, record).answer() instanceof SiteCorrection correction) {
+            return correction;
         }
         throw unreadable(record, "is a refusal");
     }

@@ -11,7 +11,7 @@ import net.jqwik.api.constraints.Size;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.protocol.BatchId;
 import org.asyndgan.protocol.GeneratorVersion;
-import org.asyndgan.protocol.SiteGradient;
+import org.asyndgan.protocol.SiteCorrection;
 import org.asyndgan.protocol.SiteId;
 import org.asyndgan.protocol.SiteReport;
 import org.asyndgan.schemas.TensorField;
@@ -93,7 +93,7 @@ class GradientBytesTest {
 
     private static TensorField encode(FloatTensor gradient, BatchId batch) {
         return PixelCodec.encode(
-                new SiteGradient(batch, GeneratorVersion.INITIAL, gradient, new SiteReport(0, 0, 0, 0, 0)));
+                new SiteCorrection(batch, GeneratorVersion.INITIAL, gradient, new SiteReport(0, 0, 0, 0, 0)));
     }
 
     private static FloatTensor decode(TensorField tensor) {

@@ -58,7 +58,8 @@ class InvalidMessagesTest {
                         -1L,
                         new SiteScoreField(0.5, 0.5, false, List.of()),
                         new UpdateField(9, ByteBuffer.allocate(bytes)),
-                        true));
+                        true,
+                        false));
 
         network.refuses("round", 7, "no round 7");
         network.refuses("weights", ByteBuffer.allocate(bytes + 4), "bytes, not " + bytes);
@@ -81,7 +82,8 @@ class InvalidMessagesTest {
                         labels(),
                         new FieldOfViewField(8, 16, 80, 160),
                         true,
-                        List.of(new PatientCountField(5, 4, 3))));
+                        List.of(new PatientCountField(5, 4, 3)),
+                        false));
 
         mask.refuses("unknown.size", 4, "the mask has size 4");
         mask.refuses("unknown.data", ByteBuffer.allocate(256).put(7, (byte) 2), "label 2 is out of range");

@@ -51,7 +51,7 @@ class OtherLanguageIT {
                                 + Arrays.toString(labels)
                                 + "}},\"slice\":null,\"incomplete\":[],\"unknown\":null,"
                                 + "\"fieldOfView\":{\"height\":64,\"width\":64,\"sourceHeight\":64,\"sourceWidth\":64},"
-                                + "\"commonSize\":true,"
+                                + "\"commonSize\":true,\"greySite\":false,"
                                 + "\"patients\":[{\"shown\":5,\"annotated\":5,\"complete\":5},"
                                 + "{\"shown\":5,\"annotated\":5,\"complete\":5}]}"));
     }

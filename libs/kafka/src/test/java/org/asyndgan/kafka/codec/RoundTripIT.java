@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.IntStream;
 import net.jqwik.api.Arbitraries;
@@ -58,7 +59,7 @@ import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.RunStatus;
 import org.asyndgan.protocol.SampleOrigin;
 import org.asyndgan.protocol.SharedMask;
-import org.asyndgan.protocol.SiteGradient;
+import org.asyndgan.protocol.SiteCorrection;
 import org.asyndgan.protocol.SiteId;
 import org.asyndgan.protocol.SiteManifest;
 import org.asyndgan.protocol.SiteRefusal;
@@ -125,8 +126,9 @@ class RoundTripIT {
                                 flag,
                                 List.of(topics.run().classTable().name(2)))),
                         Optional.of(new RoundReply.Update(9, weights)),
-                        7,
-                        flag));
+                        OptionalLong.of(7),
+                        flag,
+                        !flag));
     }
 
     @Property(tries = 100)
@@ -150,7 +152,8 @@ class RoundTripIT {
                         Optional.of(LabelMap.generate(labels.height(), labels.width(), 2, p -> p % 2)),
                         FieldOfView.whole(labels.height(), labels.width()),
                         false,
-                        List.of(PatientCount.MANY, new PatientCount(3, 2, 1))));
+                        List.of(PatientCount.MANY, new PatientCount(3, 2, 1)),
+                        true));
     }
 
     @Property(tries = 10)
@@ -177,17 +180,17 @@ class RoundTripIT {
             @ForAll("versions") GeneratorVersion generatedBy, @ForAll("images") FloatTensor denoised) {
         FloatTensor values = FloatTensor.generate(
                 i -> i / 256 % 3 == 0 || i % 256 % 7 == 0 ? Float.NaN : denoised.at(i), denoised.shape());
-        var answer = new SiteGradient(
+        var answer = new SiteCorrection(
                 new BatchId(MERCY, 3), generatedBy, values, new SiteReport(0, 0, 0.5, 0.5, 0).withoutRealImages());
 
-        SiteGradient expected = EightBitGradient.rounded(answer);
+        SiteCorrection expected = EightBitGradient.rounded(answer);
 
         assertThat(sent(withLargerDrafts.gradients(MERCY), new PositionedAnswer(answer, 5)))
                 .isEqualTo(new Decoded.Valid<>(new PositionedAnswer(expected, 5)));
         assertThat(IntStream.range(0, values.size()))
                 .allMatch(i -> Float.isNaN(values.at(i))
-                        ? Float.isNaN(expected.gradient().at(i))
-                        : Math.abs(expected.gradient().at(i) - values.at(i)) < 1.01 / 127);
+                        ? Float.isNaN(expected.values().at(i))
+                        : Math.abs(expected.values().at(i) - values.at(i)) < 1.01 / 127);
     }
 
     @Property(tries = 100)
@@ -197,10 +200,10 @@ class RoundTripIT {
             @ForAll("losses") double loss,
             @ForAll("scores") double score,
             @ForAll("images") FloatTensor values) {
-        SiteGradient gradient = new SiteGradient(
+        SiteCorrection gradient = new SiteCorrection(
                 new BatchId(MERCY, number), generatedBy, values, new SiteReport(loss, -loss, score, 1 - score, number));
 
-        for (SiteGradient sent : List.of(gradient, gradient.withoutRealImages())) {
+        for (SiteCorrection sent : List.of(gradient, gradient.withoutRealImages())) {
             assertThat(sent(topics.gradients(MERCY), new PositionedAnswer(sent, number)))
                     .isEqualTo(new Decoded.Valid<>(new PositionedAnswer(EightBitGradient.rounded(sent), number)));
         }

@@ -37,7 +37,7 @@ import org.asyndgan.protocol.GeneratorVersion;
 import org.asyndgan.protocol.RunEvent;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SharedMask;
-import org.asyndgan.protocol.SiteGradient;
+import org.asyndgan.protocol.SiteCorrection;
 import org.asyndgan.protocol.SiteId;
 import org.asyndgan.protocol.SiteReport;
 import org.junit.jupiter.api.AfterEach;
@@ -149,7 +149,7 @@ class SchemaRegistryIT {
     @Test
     void neverThrowsForACorruptedByteInASitesRecord() {
         registry.register();
-        var gradient = new SiteGradient(
+        var gradient = new SiteCorrection(
                 new BatchId(MERCY, 1),
                 GeneratorVersion.INITIAL,
                 FloatTensor.zeros(1, 1, 16, 16),

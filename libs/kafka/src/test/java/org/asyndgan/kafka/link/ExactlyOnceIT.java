@@ -22,7 +22,7 @@ import org.apache.kafka.common.serialization.StringSerializer;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.protocol.Participation;
 import org.asyndgan.protocol.ParticipationState;
-import org.asyndgan.protocol.SiteGradient;
+import org.asyndgan.protocol.SiteCorrection;
 import org.asyndgan.protocol.SiteManifest;
 import org.asyndgan.protocol.SyntheticBatch;
 import org.asyndgan.protocol.port.SiteInbox;
@@ -83,7 +83,7 @@ class ExactlyOnceIT {
         SyntheticBatch valid = batch(MERCY, 0);
         FloatTensor huge = FloatTensor.zeros(1, 1, 1024, 1024);
         var batches = List.of(valid, new SyntheticBatch(valid.id(), valid.generatedBy(), valid.masks(), huge));
-        var answer = new SiteGradient(
+        var answer = new SiteCorrection(
                 valid.id(), valid.generatedBy(), huge, gradient(MERCY, 0).report());
         GeneratorLink generator = run.generator();
         SiteLink site = run.site(MERCY);

@@ -4,6 +4,7 @@ import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
 import java.util.Optional;
+import org.asyndgan.base.ChannelLimit;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.nn.graph.Graph;
 import org.asyndgan.nn.graph.NamedTensors;
@@ -33,9 +34,6 @@ public record Denoiser(int channels, int labels, int styles) implements Architec
 
     /** Height and width must be multiples of this. */
     public static final int SIZE_MULTIPLE = 16;
-
-    /** The most image channels that the {@link PretrainedWeights} cover. */
-    public static final int MAX_CHANNELS = 8;
 
     static final String DENOISED = "denoised";
 
@@ -68,8 +66,8 @@ public record Denoiser(int channels, int labels, int styles) implements Architec
     private static final double HALF_TRUST_SIGMA = 0.06;
 
     public Denoiser {
-        if (channels < 1 || channels > MAX_CHANNELS || labels < 1 || styles < 1) {
-            throw new IllegalArgumentException("A denoiser needs 1 to " + MAX_CHANNELS + " channels, a label and a"
+        if (channels < 1 || channels > ChannelLimit.MAX || labels < 1 || styles < 1) {
+            throw new IllegalArgumentException("A denoiser needs 1 to " + ChannelLimit.MAX + " channels, a label and a"
                     + " style, but has " + channels + " channels, " + labels + " labels and " + styles + " styles");
         }
     }

@@ -7,6 +7,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.List;
 import java.util.function.IntUnaryOperator;
+import org.asyndgan.base.ChannelLimit;
 import org.asyndgan.base.Sha256;
 import org.asyndgan.nn.kernel.Parameter;
 
@@ -18,7 +19,7 @@ import org.asyndgan.nn.kernel.Parameter;
  */
 public final class PretrainedWeights {
 
-    public static final Denoiser ARCHITECTURE = new Denoiser(Denoiser.MAX_CHANNELS, 4, 1);
+    public static final Denoiser ARCHITECTURE = new Denoiser(ChannelLimit.MAX, 4, 1);
 
     /** The file's name, in this package's resources and in the output of {@code asyndgan pretrain}. */
     public static final String FILE = "pretrained-denoiser.f32";

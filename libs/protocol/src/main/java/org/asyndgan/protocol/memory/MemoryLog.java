@@ -17,7 +17,7 @@ import org.asyndgan.protocol.FoldRecord;
 import org.asyndgan.protocol.Rejection;
 import org.asyndgan.protocol.SharedMask;
 import org.asyndgan.protocol.SiteAnswer;
-import org.asyndgan.protocol.SiteGradient;
+import org.asyndgan.protocol.SiteCorrection;
 import org.asyndgan.protocol.SiteId;
 import org.asyndgan.protocol.SiteManifest;
 import org.asyndgan.protocol.SyntheticBatch;
@@ -205,8 +205,8 @@ public final class MemoryLog {
         }
 
         @Override
-        public SiteGradient read(SiteId site, long offset) {
-            return (SiteGradient) of(site).answers.at(offset);
+        public SiteCorrection read(SiteId site, long offset) {
+            return (SiteCorrection) of(site).answers.at(offset);
         }
 
         @Override
@@ -265,7 +265,7 @@ public final class MemoryLog {
         @Override
         public void answer(SiteAnswer answer, long next) {
             writer.execute(() -> {
-                topics.answers.add(answer instanceof SiteGradient exact ? EightBitGradient.rounded(exact) : answer);
+                topics.answers.add(answer instanceof SiteCorrection exact ? EightBitGradient.rounded(exact) : answer);
                 topics.answered = next;
             });
         }

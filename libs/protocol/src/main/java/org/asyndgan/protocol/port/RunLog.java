@@ -6,7 +6,7 @@ import org.asyndgan.base.CodedException;
 import org.asyndgan.protocol.FoldRecord;
 import org.asyndgan.protocol.SharedMask;
 import org.asyndgan.protocol.SiteAnswer;
-import org.asyndgan.protocol.SiteGradient;
+import org.asyndgan.protocol.SiteCorrection;
 import org.asyndgan.protocol.SiteId;
 
 /** Read access to a run's log, for recovery, replays and audits. */
@@ -32,7 +32,7 @@ public interface RunLog {
      *
      * @throws org.asyndgan.protocol.LogLostException if retention has deleted it
      */
-    SiteGradient read(SiteId site, long offset);
+    SiteCorrection read(SiteId site, long offset);
 
     /** Delivers a site's retained, readable answers before offset {@code end}, with their offsets. */
     void answers(SiteId site, long end, ObjLongConsumer<SiteAnswer> consumer);

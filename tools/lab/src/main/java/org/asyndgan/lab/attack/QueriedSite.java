@@ -22,7 +22,7 @@ import org.asyndgan.protocol.EightBitGradient;
 import org.asyndgan.protocol.GeneratorVersion;
 import org.asyndgan.protocol.MaskUse;
 import org.asyndgan.protocol.RunSettings;
-import org.asyndgan.protocol.SiteGradient;
+import org.asyndgan.protocol.SiteCorrection;
 import org.asyndgan.protocol.SyntheticBatch;
 
 /**
@@ -113,7 +113,7 @@ final class QueriedSite {
     /** Sends images under the masks of the shared samples with these indices; returns the gradient, [B, C, H, W]. */
     FloatTensor ask(List<Integer> samples, List<FloatTensor> images) {
         return ask(discriminator, samples.stream().map(maskUses::get).toList(), images)
-                .gradient();
+                .values();
     }
 
     /** Calls {@link #ask(FloatTensor)} in a step in which the site trains on the target, unless it is held out. */
@@ -125,12 +125,12 @@ final class QueriedSite {
     }
 
     /** Sends one batch of images, each [C, H, W], and returns the site's response. */
-    static SiteGradient ask(SiteDiscriminator site, List<MaskUse> masks, List<FloatTensor> images) {
+    static SiteCorrection ask(SiteDiscriminator site, List<MaskUse> masks, List<FloatTensor> images) {
         var id = new BatchId(site.masks().site(), site.answers());
         // A tint would tell the attacker nothing, and its penalty would drown the gradient.
         List<FloatTensor> sent = images.stream().map(site::inSiteColours).toList();
         var batch = new SyntheticBatch(id, GeneratorVersion.INITIAL, masks, EightBit.rounded(FloatTensor.stack(sent)));
-        return EightBitGradient.rounded(((SiteGradient) site.answer(batch)).withoutRealImages());
+        return EightBitGradient.rounded(((SiteCorrection) site.answer(batch)).withoutRealImages());
     }
 
     /** Returns an optimiser that freezes the weights after the given number of steps. */

@@ -126,9 +126,9 @@ public final class ConventionsCommand implements Runnable {
     }
 
     private static Conventions planned(Map<String, SiteProfile> sites) {
-        return new RunPlanner(Preset.DEFAULT, Map.of())
+        return new Conventions(new RunPlanner(Preset.DEFAULT, Map.of())
                 .plan(new DataProfile(sites))
-                .conventions();
+                .profile());
     }
 
     /** The centre has accepted the warning about the faulty site, so that its profile takes part in the plan. */

@@ -84,7 +84,7 @@ final class HostileRounds implements TrainerRoundLog, AutoCloseable {
     private RoundReply reply(Site site, RoundNetwork network) {
         int round = network.round();
         if (round == run.finalRound()) {
-            return new RoundReply(round, 0, Optional.empty(), Optional.empty(), network.checksum(), true);
+            return RoundReply.confirming(network, Optional.empty());
         }
         if (round == RoundNetwork.VALIDATION) {
             Optional<SiteScore> score = isHostile(site) ? Optional.of(opposite(site.score())) : site.score();

@@ -75,7 +75,7 @@ class GradientSignsTest {
         byte[] rebuilt = PixelBisection.rebuild(truth.length, guess -> {
             FloatTensor image = EightBit.decode(guess, 1, SIDE, SIDE);
             FloatTensor gradient = QueriedSite.ask(site, List.of(mask, mask), List.of(image, image))
-                    .gradient();
+                    .values();
             return p -> gradient.at(p) < 0;
         });
         return IntStream.range(0, truth.length)

@@ -195,7 +195,7 @@ class DocsTest {
     @Test
     void thePatternsFindMatches() {
         assertThat(pages()).hasSizeGreaterThan(10);
-        assertThat(TYPES).containsKeys("GeneratorLoop", "SiteGradient");
+        assertThat(TYPES).containsKeys("GeneratorLoop", "SiteCorrection");
         assertThat(command("soak", " 5")).isPresent();
         assertThat(command("letter", "")).isEmpty();
         assertThat(leadsSomewhere(ROOT.resolve("README.md"), "docs/nowhere.md")).isFalse();

@@ -20,6 +20,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
+import javax.imageio.ImageIO;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.cli.Asyndgan;
 import org.asyndgan.cli.progress.LogFile;
@@ -28,6 +29,7 @@ import org.asyndgan.discriminator.approval.SiteDecisions;
 import org.asyndgan.federation.Kit;
 import org.asyndgan.federation.SecuredStack;
 import org.asyndgan.fixture.TinySites;
+import org.asyndgan.imaging.volume.DicomWriter;
 import org.asyndgan.kafka.link.RunAdmin;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SiteId;
@@ -44,7 +46,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
-/** An operator's mishaps with real workers in a TLS federation. East is undisturbed, west loses its data, and north is late. */
+/** An operator's mishaps with real workers in a TLS federation. East has DICOM radiographs, west loses its data, and north is late. */
 @Tag("long")
 @SuppressWarnings("FutureReturnValueIgnored") // some workers are only watched through the log
 class SecuredOperationsIT extends AppenderBase<ILoggingEvent> {
@@ -95,6 +97,8 @@ class SecuredOperationsIT extends AppenderBase<ILoggingEvent> {
 
     @Test
     void everyPartyKnowsItsRunAndASiteWithBrokenDataStillGetsTheModel() throws IOException {
+        SITES.forEach(site -> Squares.write(data(site), 32, 20, new SplittableRandom(SITES.indexOf(site))));
+        convertToRadiographs(data(EAST).resolve("images"));
         RunAdmin.open(stack.link("generator"), PILOT, SITES);
         site(EAST, "AUTOMATIC");
         site(WEST, "MANUAL");
@@ -104,10 +108,11 @@ class SecuredOperationsIT extends AppenderBase<ILoggingEvent> {
         aLateSiteLearnsThatTheRunIsOver();
         CompletableFuture<Integer> trainer = aLostDataFolderPausesTheSite();
         aSiteWithAChangedLabelStoresTheModel(trainer);
+        aSiteWithRadiographsHasFineTunedAndScoredTheModel();
         aTrainerWithoutARunNameWaitsForTheNextRun();
         anApprovalWarnsOfAnOutstandingModel();
 
-        assertThat(log.toString()).contains("west: Participation").doesNotContain(".png");
+        assertThat(log.toString()).contains("west: Participation").doesNotContain(".png", ".dcm");
     }
 
     private void aLateSiteLearnsThatTheRunIsOver() {
@@ -140,6 +145,16 @@ class SecuredOperationsIT extends AppenderBase<ILoggingEvent> {
 
         assertThat(weights(model(WEST))).isEqualTo(weights(root.resolve("state/pilot/segmenter")));
         assertThat(runs(0, WEST)).contains("ADG-452");
+        assertThat(runs(1, WEST, "approve", "pilot"))
+                .containsSubsequence("cannot be approved, because", "Restore them", "a new run", "ADG-437");
+    }
+
+    private void aSiteWithRadiographsHasFineTunedAndScoredTheModel() {
+        until(() -> Files.exists(model(EAST).resolve("README.txt")));
+
+        assertThat(model(EAST).resolve("README.txt"))
+                .content()
+                .contains("sites have fine-tuned it", "Dice on this site's");
     }
 
     private void aTrainerWithoutARunNameWaitsForTheNextRun() {
@@ -206,8 +221,17 @@ class SecuredOperationsIT extends AppenderBase<ILoggingEvent> {
         return SegmentationTraining.weightsIn(NetworkFile.read(folder.resolve(ModelFiles.FINAL)), PILOT);
     }
 
+    private static void convertToRadiographs(Path images) throws IOException {
+        for (int i = 0; i < 20; i++) {
+            Path picture = images.resolve("%04d.png".formatted(i));
+            int[] pixels = ImageIO.read(picture.toFile()).getRaster().getPixels(0, 0, 32, 32, (int[]) null);
+            DicomWriter.radiograph("patient" + i, 32, pixels).write(images.resolve("%04d.dcm".formatted(i)));
+            Files.delete(picture);
+        }
+    }
+
     private void site(SiteId site, String approval) {
-        Squares.write(data(site), 32, 20, new SplittableRandom(SITES.indexOf(site)));
+
         Map<String, Object> settings = new HashMap<>();
         settings.put("asyndgan.site.data", data(site).toString());
         settings.put("asyndgan.site.accept", "all");

@@ -45,7 +45,7 @@ import org.asyndgan.protocol.GeneratorVersion;
 import org.asyndgan.protocol.MaskUse;
 import org.asyndgan.protocol.Participation;
 import org.asyndgan.protocol.RunSettings;
-import org.asyndgan.protocol.SiteGradient;
+import org.asyndgan.protocol.SiteCorrection;
 import org.asyndgan.protocol.SiteId;
 import org.asyndgan.protocol.SyntheticBatch;
 import org.asyndgan.protocol.memory.MemoryLog;
@@ -192,7 +192,7 @@ class ReferenceStepTest {
                     name + ".mask",
                     DiscriminatorInput.of(RUN, site.masks().samplesOf(batch)).masks());
             inputs.put(name + ".real", site.real(batch.masks()));
-            SiteGradient answer = site.answer(batch);
+            SiteCorrection answer = site.answer(batch);
             results.put(
                     name + ".lossD", scalar(answer.report().discriminatorLoss().orElseThrow()));
             results.put(name + ".lossG", scalar(answer.report().adversarialLoss()));
@@ -288,10 +288,10 @@ class ReferenceStepTest {
             List<TrainingSample> examples) {
 
         /** The reference code takes the real images of the batch's own masks. */
-        SiteGradient answer(SyntheticBatch batch) {
+        SiteCorrection answer(SyntheticBatch batch) {
             examples.clear();
             batch.masks().forEach(use -> examples.add(masks.sample(use)));
-            return (SiteGradient) discriminator.answer(batch);
+            return (SiteCorrection) discriminator.answer(batch);
         }
 
         FloatTensor real(List<MaskUse> uses) {

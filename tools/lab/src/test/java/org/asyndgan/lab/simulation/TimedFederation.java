@@ -26,7 +26,7 @@ import org.asyndgan.protocol.CopyCheckStatus;
 import org.asyndgan.protocol.FoldRecord.Fold;
 import org.asyndgan.protocol.Participation;
 import org.asyndgan.protocol.RunSettings;
-import org.asyndgan.protocol.SiteGradient;
+import org.asyndgan.protocol.SiteCorrection;
 import org.asyndgan.protocol.SiteId;
 import org.asyndgan.protocol.SiteManifest;
 import org.asyndgan.protocol.SiteReport;
@@ -115,7 +115,7 @@ final class TimedFederation {
     private TimedFederation runUntil(BooleanSupplier isOver) {
         while (!isOver.getAsBoolean()) {
             while (!answers.isEmpty() && answers.peek().at() <= now) {
-                SiteGradient gradient = answers.remove().gradient();
+                SiteCorrection gradient = answers.remove().gradient();
                 log.of(gradient.site()).answers.add(gradient);
             }
             if (loop.pollOnce() == 0) {
@@ -147,7 +147,7 @@ final class TimedFederation {
         busyUntil.put(site.id(), at);
         var gradient = FloatTensor.of(new float[] {(float) site.gradient().applyAsDouble(batch)}, 1, 1, 1, 1);
         answers.add(new Due(
-                at, new SiteGradient(batch.id(), batch.generatedBy(), gradient, new SiteReport(0, 0, 0, 0, 0))));
+                at, new SiteCorrection(batch.id(), batch.generatedBy(), gradient, new SiteReport(0, 0, 0, 0, 0))));
     }
 
     List<Fold> folds() {
@@ -187,5 +187,5 @@ final class TimedFederation {
         }
     }
 
-    private record Due(double at, SiteGradient gradient) {}
+    private record Due(double at, SiteCorrection gradient) {}
 }

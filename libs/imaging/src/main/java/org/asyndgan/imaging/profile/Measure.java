@@ -1,4 +1,4 @@
-package org.asyndgan.imaging.inspect;
+package org.asyndgan.imaging.profile;
 
 import java.math.BigDecimal;
 import java.math.MathContext;
@@ -13,12 +13,12 @@ public record Measure(double mean, double deviation) {
     private static final MathContext DIGITS = new MathContext(2);
 
     public Measure {
-        SiteProfile.requireRange("a mean", mean, -1, Long.MAX_VALUE);
-        SiteProfile.requireRange("a deviation", deviation, 0, Long.MAX_VALUE);
+        ProfileLimits.requireRange("a mean", mean, -1, Long.MAX_VALUE);
+        ProfileLimits.requireRange("a deviation", deviation, 0, Long.MAX_VALUE);
     }
 
     /** Measures at least one patient, to two significant digits. */
-    static <T> Measure of(List<T> patients, ToDoubleFunction<T> quantity) {
+    public static <T> Measure of(List<T> patients, ToDoubleFunction<T> quantity) {
         double[] values = patients.stream().mapToDouble(quantity).toArray();
         double mean = Arrays.stream(values).average().orElseThrow();
         double squares = Arrays.stream(values)
@@ -42,7 +42,7 @@ public record Measure(double mean, double deviation) {
         return BigDecimal.valueOf(Math.rint(value * 1e9) / 1e9).round(DIGITS).doubleValue();
     }
 
-    static String format(double value) {
+    public static String format(double value) {
         return BigDecimal.valueOf(value)
                 .round(new MathContext(3))
                 .stripTrailingZeros()
@@ -50,7 +50,7 @@ public record Measure(double mean, double deviation) {
     }
 
     /** The squared difference of the means, in units of both variances and the square of a difference that is normal. */
-    double distance(Measure other, double tolerance) {
+    public double distance(Measure other, double tolerance) {
         double variance = deviation * deviation + other.deviation * other.deviation;
         return (mean - other.mean) * (mean - other.mean) / (variance + tolerance * tolerance);
     }
@@ -66,12 +66,12 @@ public record Measure(double mean, double deviation) {
         return new Measure(mean, other.deviation);
     }
 
-    Measure times(double factor) {
+    public Measure times(double factor) {
         return new Measure(mean * factor, deviation * factor);
     }
 
     /** A position from the opposite edge. */
-    Measure mirrored() {
+    public Measure mirrored() {
         return new Measure(1 - mean, deviation);
     }
 }

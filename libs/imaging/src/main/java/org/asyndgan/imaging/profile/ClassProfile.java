@@ -1,7 +1,6 @@
-package org.asyndgan.imaging.inspect;
+package org.asyndgan.imaging.profile;
 
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -9,7 +8,7 @@ import java.util.TreeMap;
 import org.asyndgan.base.PatientMinimum;
 
 /**
- * The typical appearance of one class at one site. Lengths are in the unit of the site's {@link Grid}.
+ * The typical appearance of one class at one site. Lengths are in the unit of the site's grid.
  *
  * @param size the square root of its area in a slice that has it
  * @param width 4 · area / outline: the side of a square object, or twice the thickness of a line
@@ -28,46 +27,17 @@ public record ClassProfile(
     private static final double MAX_REGULAR_VARIATION = 0.2;
 
     public ClassProfile {
-        SiteProfile.requireRange("the patients of a class", patients, 1, SiteProfile.MAX_COUNT);
-        SiteProfile.requireLength("size", size.mean());
-        SiteProfile.requireLength("width", width.mean());
-        SiteProfile.requireRange("x", x.mean(), 0, 1);
-        SiteProfile.requireRange("y", y.mean(), 0, 1);
-        intensities.values().forEach(one -> SiteProfile.requireRange("an intensity", one.mean(), -1, 1));
+        ProfileLimits.requireRange("the patients of a class", patients, 1, ProfileLimits.MAX_COUNT);
+        ProfileLimits.requireLength("size", size.mean());
+        ProfileLimits.requireLength("width", width.mean());
+        ProfileLimits.requireRange("x", x.mean(), 0, 1);
+        ProfileLimits.requireRange("y", y.mean(), 0, 1);
+        intensities.values().forEach(one -> ProfileLimits.requireRange("an intensity", one.mean(), -1, 1));
         intensities = Collections.unmodifiableMap(new TreeMap<>(intensities));
     }
 
-    /** Returns the profile of each class, given each patient's sums by label value. */
-    static Map<Integer, ClassProfile> of(Collection<Map<Integer, ClassSums>> patients) {
-        Map<Integer, List<ClassSums>> byClass = new TreeMap<>();
-        for (Map<Integer, ClassSums> patient : patients) {
-            patient.forEach((value, sums) ->
-                    byClass.computeIfAbsent(value, first -> new ArrayList<>()).add(sums));
-        }
-        Map<Integer, ClassProfile> classes = new TreeMap<>();
-        byClass.forEach((value, sums) -> classes.put(value, ofClass(sums)));
-        return classes;
-    }
-
-    private static ClassProfile ofClass(List<ClassSums> patients) {
-        Map<String, Measure> intensities = new TreeMap<>();
-        for (String channel : patients.get(0).intensities().keySet()) {
-            if (patients.stream().allMatch(sums -> sums.intensities().containsKey(channel))) {
-                intensities.put(
-                        channel, Measure.of(patients, sums -> sums.intensities().get(channel) / sums.pixels()));
-            }
-        }
-        return new ClassProfile(
-                patients.size(),
-                Measure.of(patients, sums -> Math.sqrt(sums.area() / sums.slices())),
-                Measure.of(patients, sums -> 4 * sums.area() / sums.outline()),
-                Measure.of(patients, ClassSums::meanX),
-                Measure.of(patients, ClassSums::meanY),
-                intensities);
-    }
-
     /** Combines the profiles of one or more sites. */
-    static ClassProfile pooled(List<ClassProfile> sites) {
+    public static ClassProfile pooled(List<ClassProfile> sites) {
         Map<String, List<Measure>> byChannel = new TreeMap<>();
         sites.forEach(site -> site.intensities.forEach((channel, intensity) ->
                 byChannel.computeIfAbsent(channel, first -> new ArrayList<>()).add(intensity)));
@@ -83,7 +53,7 @@ public record ClassProfile(
     }
 
     /** Takes the deviations of another profile, because one or two patients have no telling ones of their own. */
-    ClassProfile varyingLike(ClassProfile other) {
+    public ClassProfile varyingLike(ClassProfile other) {
         Map<String, Measure> varied = new TreeMap<>(intensities);
         varied.replaceAll((channel, one) -> one.varyingLike(other.intensities.getOrDefault(channel, one)));
         return new ClassProfile(
@@ -96,37 +66,37 @@ public record ClassProfile(
     }
 
     /** Whether the class has much the same size in all patients, as an organ has and a lesion has not. */
-    boolean isRegular() {
+    public boolean isRegular() {
         return size.deviation() <= MAX_REGULAR_VARIATION * size.mean();
     }
 
-    ClassProfile withIntensities(Map<String, Measure> others) {
+    public ClassProfile withIntensities(Map<String, Measure> others) {
         return new ClassProfile(patients, size, width, x, y, others);
     }
 
-    ClassProfile at(Measure newX, Measure newY) {
+    public ClassProfile at(Measure newX, Measure newY) {
         return new ClassProfile(patients, size, width, newX, newY, intensities);
     }
 
-    ClassProfile scaled(double factor) {
+    public ClassProfile scaled(double factor) {
         return new ClassProfile(patients, size.times(factor), width.times(factor), x, y, intensities);
     }
 
     /** The sum of the {@linkplain Measure#distance distances} of all measures. */
-    double distance(ClassProfile other) {
+    public double distance(ClassProfile other) {
         return sizeDistance(other) + positionDistance(other) + intensityDistance(other);
     }
 
-    double sizeDistance(ClassProfile other) {
+    public double sizeDistance(ClassProfile other) {
         return size.relativeDistance(other.size, LENGTH_TOLERANCE)
                 + width.relativeDistance(other.width, LENGTH_TOLERANCE);
     }
 
-    double positionDistance(ClassProfile other) {
+    public double positionDistance(ClassProfile other) {
         return x.distance(other.x, POSITION_TOLERANCE) + y.distance(other.y, POSITION_TOLERANCE);
     }
 
-    double intensityDistance(ClassProfile other) {
+    public double intensityDistance(ClassProfile other) {
         double sum = 0;
         for (String channel : intensities.keySet()) {
             sum += channelDistance(channel, other, channel);
@@ -135,7 +105,7 @@ public record ClassProfile(
     }
 
     /** The distance between two channels; 0 if one is not measured. */
-    double channelDistance(String channel, ClassProfile other, String otherChannel) {
+    public double channelDistance(String channel, ClassProfile other, String otherChannel) {
         Measure own = intensities.get(channel);
         Measure theirs = other.intensities.get(otherChannel);
         return own == null || theirs == null ? 0 : own.distance(theirs, INTENSITY_TOLERANCE);

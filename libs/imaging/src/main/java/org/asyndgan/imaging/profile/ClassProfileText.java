@@ -1,4 +1,4 @@
-package org.asyndgan.imaging.inspect;
+package org.asyndgan.imaging.profile;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -25,7 +25,7 @@ public final class ClassProfileText {
     private ClassProfileText() {}
 
     /** Formats as many classes as fit into a run file. */
-    static List<String> format(Map<Integer, ClassProfile> classes) {
+    public static List<String> format(Map<Integer, ClassProfile> classes) {
         List<String> lines = new ArrayList<>();
         classes.forEach((value, one) -> {
             var line = new StringBuilder(value + ":" + field("size", one.size()) + field("width", one.width())
