@@ -179,6 +179,7 @@ public final class RoundCoordinator {
     private RoundNetwork averaged() {
         Map<SiteId, RoundReply.Update> sent = takeUpdates();
         Map<SiteId, RoundReply.Update> accepted = accepted(sent);
+        sent.keySet().forEach(site -> repliesOf(site).rejectedUpdates += accepted.containsKey(site) ? 0 : 1);
         int next = current.round() + 1;
         int total = current.updates() + accepted.size();
         if (next == run.finalRound() && total == 0) {
@@ -289,6 +290,11 @@ public final class RoundCoordinator {
         warnings.accept("The weights of site " + site + " in round " + current.round() + " " + what);
     }
 
+    /** How many of a site's updates this coordinator has left out. A restarted trainer counts from 0. */
+    public int rejectedUpdates(SiteId site) {
+        return repliesOf(site).rejectedUpdates;
+    }
+
     public boolean isDone() {
         return isDone;
     }
@@ -337,6 +343,7 @@ public final class RoundCoordinator {
         final NavigableMap<Integer, RoundReply.Update> updates = new TreeMap<>();
         int lastRound = -1;
         int sentUpdates;
+        int rejectedUpdates;
         boolean sendsWeights;
         long keptModel = RoundReply.NO_MODEL;
 

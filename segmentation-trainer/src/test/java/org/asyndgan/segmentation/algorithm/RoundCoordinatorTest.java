@@ -146,6 +146,7 @@ class RoundCoordinatorTest implements TrainerRoundLog, RoundCoordinator.Referenc
 
         assertThat(change() - before).isCloseTo(expected, within(0.01));
         assertThat(warnings).hasSize(reports).allMatch(warning -> warning.contains("site c in round 1 are left out"));
+        assertThat(List.of(A, B, C)).map(coordinator::rejectedUpdates).containsExactly(0, 0, reports);
     }
 
     @Test
