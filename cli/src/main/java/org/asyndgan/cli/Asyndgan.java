@@ -35,7 +35,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
             "  ./asyndgan demo                         train on sample data in a few minutes",
             "  ./asyndgan train --data DIR --run NAME  the same on your own images",
             "  ./asyndgan COMMAND --help               options and an example for a command",
-            "  ./asyndgan experiment --help            comparisons with baselines, in a source checkout",
+            "  ./asyndgan quality --help               comparisons with baselines, in a source checkout",
             "  ./asyndgan bench --help                 benchmarks and a crash-recovery soak test"
         })
 public final class Asyndgan implements Runnable {

@@ -40,7 +40,7 @@ record CommandGroup(String heading, List<Entry> entries) {
                             new Entry(SiteCommand.class, "take part in a federation's runs"),
                             new Entry(RunsCommand.class, "approve, decline or pause them"),
                             new Entry(EvaluateCommand.class, "test a synthetic data set on your patients"),
-                            new Entry(AuditCommand.class, "measure what attacks can learn about your patients"))),
+                            new Entry(AuditCommand.class, "measure what a denoiser reveals about your patients"))),
             new CommandGroup(
                     "At the centre",
                     List.of(

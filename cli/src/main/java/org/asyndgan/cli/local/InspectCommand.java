@@ -106,7 +106,7 @@ public final class InspectCommand implements Callable<Integer> {
                 .filter(Warning::spoilsScores)
                 .forEach(serious::add);
         if (!serious.isEmpty()) {
-            out.println("train and experiment reject this data unless you pass " + Warning.flagToAccept(serious) + ".");
+            out.println("train rejects this data unless you pass " + Warning.flagToAccept(serious) + ".");
         }
         if (profile == null && run.draftSteps() > 0 && RunPlanner.denoisers(run, summary.profile()) == 0) {
             out.println(

@@ -25,17 +25,14 @@ public final class InProcessRun {
     private final MemoryLog log = new MemoryLog(Runnable::run);
     private final CentralGenerator generator;
     private final GeneratorLoop loop;
-    private final List<String> denoiserVerdicts;
     private final Map<SiteId, SiteLoop> sites = new LinkedHashMap<>();
 
     /** Sets up the run, and trains the denoiser of each site that has not loaded one. */
     public InProcessRun(CentralGenerator generator, List<LocalSite> localSites, GeneratorObserver observer) {
 
-        this.denoiserVerdicts = localSites.parallelStream()
+        localSites.parallelStream()
                 .filter(local -> !local.denoiser().isLoaded())
-                .map(local ->
-                        local.masks().site() + ": " + local.trainDenoiser().description())
-                .toList();
+                .forEach(LocalSite::trainDenoiser);
         for (LocalSite local : localSites) {
             SiteDiscriminator discriminator = local.discriminator();
             SiteId site = discriminator.masks().site();
@@ -60,11 +57,6 @@ public final class InProcessRun {
                 generator, sites.keySet(), Set.of(), link, SnapshotSchedule.none(), () -> 0, observer);
         sites.values().forEach(SiteLoop::recover);
         loop.recover();
-    }
-
-    /** Describes the result of each denoiser that the constructor has trained. */
-    public List<String> denoiserVerdicts() {
-        return denoiserVerdicts;
     }
 
     /**

@@ -13,44 +13,22 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The audits that need no run. */
 class AuditCommandTest {
 
     private static final String DATA = "--data=../samples/nuclei/tissue";
 
     @Test
-    void listsItsSubcommands() {
-        assertThat(audit(0)).contains("memorisation", "linkage");
-    }
-
-    @Test
     @Tag("long")
-    void linkageAveragesEachAttackOverFiveSplits() {
-        assertThat(audit(0, "linkage", DATA, "--image-size=32"))
-                .contains("as a lesion (score ")
-                .containsPattern("labels, aligned: span \\| 0\\.\\d\\d \\|.*\\| 5 \\|")
-                .contains("labels, upright: best");
-    }
-
-    @Test
-    @Tag("long")
-    void memorisationAttacksEachGroupOnceAsTrainingPatientsAndOnceAsUnseenOnes(@TempDir Path folder)
-            throws IOException {
+    void attacksEachGroupOnceAsTrainingPatientsAndOnceAsUnseenOnes(@TempDir Path folder) throws IOException {
         Path tiny = Files.writeString(folder.resolve("run.json"), "{\"draft\": {\"size\": 16}}");
 
-        String output = audit(
-                0,
-                "memorisation",
-                DATA,
-                "--patients=5",
-                "--run-file=" + tiny,
-                "--draft-unchecked",
-                "--draft-site-steps=2");
+        String output =
+                audit(0, DATA, "--patients=5", "--run-file=" + tiny, "--draft-unchecked", "--draft-site-steps=2");
 
         assertThat(output)
                 .contains("Group 1, 5 training images", "Group 2, 5 training images", "error ratio", "| 10, 10 ");
         assertThat(output).as("the noise of an untrained denoiser's gap").containsPattern("standard error of 0.0[01]");
-        assertThat(audit(1, "memorisation", DATA, "--patients=21")).contains("--patients 21 is out of range");
+        assertThat(audit(1, DATA, "--patients=21")).contains("--patients 21 is out of range");
     }
 
     private static String audit(int exitCode, String... flags) {

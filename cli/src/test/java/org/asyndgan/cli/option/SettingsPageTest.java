@@ -51,7 +51,7 @@ For the options of a command, such as `train`, run it with `--help`, or with `--
 
 A **run's settings** are fixed when the run starts, and every party trains with the same ones. The centre writes them in a run file, which is JSON.
 The common ones also have a flag: `--image-size 128` is the same as `{"image": {"size": 128}}` in the file given to `--run-file`.
-In brackets are the values of a generator that is started without a run file. `train`, `plan` and `experiment` take many from the data and a [preset](tutorial.md#choose-a-preset) instead, and print what they chose.
+In brackets are the values of a generator that is started without a run file. `train` and `plan` take many from the data and a [preset](tutorial.md#choose-a-preset) instead, and print what they chose.
 
 A **worker's settings** are its own, and may change at a restart. They can also come from a file given to `--config`,
 or from environment variables: `--brokers` is `ASYNDGAN_LINK_BROKERS`. An unknown or empty setting is an error.

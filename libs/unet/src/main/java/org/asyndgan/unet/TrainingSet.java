@@ -2,9 +2,6 @@ package org.asyndgan.unet;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
-import org.asyndgan.base.CodedException;
-import org.asyndgan.base.ErrorCode;
 
 /**
  * The training data of one U-Net in a comparison.
@@ -36,16 +33,6 @@ public record TrainingSet(Kind kind, List<String> ownSites) {
                 : List.of(new TrainingSet(kind, List.of()));
     }
 
-    /** Returns every set in the order of the table, except for those that need a run's rounds. */
-    public static List<TrainingSet> all(List<String> sites) {
-        List<TrainingSet> all = new ArrayList<>();
-        for (Kind kind : Kind.values()) {
-            all.addAll(of(kind, sites));
-        }
-        all.removeIf(set -> set.kind == Kind.FINAL || set.kind == Kind.ADAPTED);
-        return all;
-    }
-
     /** Returns one baseline per site and, if there are several sites, one for all of them. */
     public static List<TrainingSet> baselines(List<String> sites) {
         List<TrainingSet> baselines = new ArrayList<>(sites.size() > 1 ? List.of(REAL_ALL) : List.of());
@@ -53,33 +40,7 @@ public record TrainingSet(Kind kind, List<String> ownSites) {
         return baselines;
     }
 
-    /**
-     * Returns the sets with these names, in the order of the table.
-     *
-     * @param names {@code all} selects every set, and {@code sites} in place of a site's name selects every site
-     * @param all the sets to choose from
-     * @throws CodedException ADG-621 if a name is unknown
-     */
-    public static List<TrainingSet> named(List<String> names, List<TrainingSet> all) {
-        for (String name : names) {
-            if (all.stream().noneMatch(set -> set.matches(name))) {
-                throw new CodedException(
-                        ErrorCode.UNKNOWN_TRAINING_SET,
-                        "--train-on " + name + " is unknown. Choose from "
-                                + all.stream().map(TrainingSet::name).collect(Collectors.joining(", "))
-                                + "; all selects every set, and a name such as own-sites that of every site.");
-            }
-        }
-        return all.stream().filter(set -> names.stream().anyMatch(set::matches)).toList();
-    }
-
-    private boolean matches(String wanted) {
-        return wanted.equals("all")
-                || wanted.equals(name())
-                || (kind.isPerSite() && wanted.equals(kind.prefix + "sites"));
-    }
-
-    /** The name in flags and files, such as {@code real-all} or {@code both-cs}. */
+    /** The name in tables and files, such as {@code real-all} or {@code both-cs}. */
     public String name() {
         return kind.prefix + owner();
     }

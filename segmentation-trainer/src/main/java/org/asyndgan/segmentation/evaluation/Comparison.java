@@ -3,7 +3,6 @@ package org.asyndgan.segmentation.evaluation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,7 +17,6 @@ import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.LazyList;
 import org.asyndgan.imaging.dataset.CaseFiles;
-import org.asyndgan.imaging.dataset.CaseMemory;
 import org.asyndgan.imaging.dataset.DatasetFolder;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.SiteFolder;
@@ -26,7 +24,6 @@ import org.asyndgan.imaging.dataset.Split;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.inspect.DatasetSummary;
 import org.asyndgan.imaging.inspect.LabelLegend;
-import org.asyndgan.nn.backend.MemoryEstimate;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.runtime.checkpoint.NetworkFile;
 import org.asyndgan.unet.ModelFiles;
@@ -61,15 +58,6 @@ public final class Comparison {
 
     private Optional<FloatTensor> start = Optional.empty();
 
-    /**
-     * Checks that these training sets fit in memory, then loads the real samples.
-     *
-     * @param folder caches the scores
-     */
-    public Comparison(ExperimentSettings settings, ResultFolder folder, List<TrainingSet> sets) {
-        this(settings, folder, load(settings, sets));
-    }
-
     /** Compares on real samples that the caller has loaded for the settings' sites. */
     public Comparison(ExperimentSettings settings, ResultFolder folder, SegmentationData real) {
 
@@ -78,12 +66,6 @@ public final class Comparison {
         this.real = real;
         this.legend = LabelLegend.of(run.classTable(), settings.summary());
         this.test = new TestSet(run, settings.data().sites());
-    }
-
-    private static SegmentationData load(ExperimentSettings settings, List<TrainingSet> sets) {
-        settings.requireTestCases();
-        requireMemory(settings, sets);
-        return SegmentationData.load(settings.run(), settings.data().sites(), settings.sites());
     }
 
     /**
@@ -99,7 +81,9 @@ public final class Comparison {
             Path results) {
         var settings = new ExperimentSettings(run, data, summary);
         settings.requireTestCases();
-        requireMemory(settings, TrainingSet.baselines(settings.sites()));
+        SegmentationTraining.memory(run)
+                .plusImages(SegmentationData.heapBytes(run, data.sites(), settings.sites()))
+                .require();
         return new Comparison(
                 settings,
                 new ResultFolder(results),
@@ -260,10 +244,6 @@ public final class Comparison {
         return uNet.score(set, test);
     }
 
-    public SegmentationData real() {
-        return real;
-    }
-
     /** Fails with ADG-620 if a patient of this site has both training and test cases. */
     public static void requireDisjointPatients(SiteFolder site) {
         Set<String> both = site.patients(Split.TRAIN);
@@ -275,27 +255,5 @@ public final class Comparison {
                             + " the scores would reward memorisation. Give all cases of a patient the same split in"
                             + " the manifest, or different ids in its patient column if they are different people.");
         }
-    }
-
-    /** Fails with ADG-610 if the samples of these sets do not fit in memory together with a GAN or a U-Net. */
-    private static void requireMemory(ExperimentSettings settings, List<TrainingSet> sets) {
-        RunSettings run = settings.run();
-        long bytes = SegmentationData.heapBytes(run, settings.data().sites(), settings.sites());
-        if (sets.stream().anyMatch(set -> set.usesSynthetic())) {
-            int side = run.patchSize();
-            bytes += run.samples(settings.realSamples()) * CaseMemory.bytesPerSample(run.dataset());
-            int rows = run.batchSize() * settings.sites().size();
-            MemoryEstimate gan = run.generatorMemory(rows);
-            for (SiteFolder site : settings.siteFolders()) {
-                gan = gan.plus(run.discriminatorNetwork().memory(run.batchSize(), side, side))
-                        .plusImages(CaseMemory.of(site, run.dataset()).kept());
-            }
-            gan.plusImages(bytes).require();
-        }
-        MemoryEstimate each = SegmentationTraining.memory(run);
-        Collections.nCopies(sets.contains(TrainingSet.FEDAVG) ? settings.sites().size() : 0, each).stream()
-                .reduce(each, MemoryEstimate::plus)
-                .plusImages(bytes)
-                .require();
     }
 }

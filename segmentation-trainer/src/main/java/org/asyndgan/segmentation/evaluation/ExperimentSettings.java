@@ -55,14 +55,6 @@ public record ExperimentSettings(RunSettings run, DatasetFolder data, DatasetSum
         return siteFolders().stream().map(SiteFolder::name).toList();
     }
 
-    /** The number of training samples, counting each view of an image. */
-    public long realSamples() {
-        long images = summary.sites().stream()
-                .mapToLong(DatasetSummary.Site::trainImages)
-                .sum();
-        return images * run.image().views();
-    }
-
     public List<SiteFolder> siteFolders() {
         return data.trainingSites();
     }

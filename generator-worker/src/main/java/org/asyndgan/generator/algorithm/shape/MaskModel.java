@@ -25,7 +25,7 @@ import org.asyndgan.imaging.image.FieldOfView;
  * A real case serves as the template. It determines the group,
  * which organs there are, and the number, classes and rough sizes of the lesions, but none of its shapes or positions.
  *
- * <p>This is not a privacy guarantee; {@code audit linkage} measures it. Thread-safe.
+ * <p>This is not a privacy guarantee; {@code attack --on masks} measures it. Thread-safe.
  */
 public final class MaskModel {
 

@@ -217,12 +217,6 @@ public record DatasetFolder(Path root, List<SiteFolder> sites, List<String> skip
         }
     }
 
-    /** The training sites, each with its {@linkplain SiteFolder#forTuning tuning split}. */
-    public DatasetFolder forTuning() {
-        return new DatasetFolder(
-                root, trainingSites().stream().map(SiteFolder::forTuning).toList(), skipped);
-    }
-
     /** The sites that have training cases. */
     public List<SiteFolder> trainingSites() {
         return sites.stream().filter(site -> !site.cases(Split.TRAIN).isEmpty()).toList();

@@ -53,18 +53,18 @@ public final class HeldOut {
                 .filter(files -> known.containsKey(files.name()))
                 .forEach(files ->
                         isTested.merge(files.group(), known.get(files.name()) == Split.TEST, Boolean::logicalAnd));
-        return select(cases.stream().map(CaseFiles::group).toList(), "", isTested);
+        return select(cases.stream().map(CaseFiles::group).toList(), isTested);
     }
 
-    /** Returns the test groups among these patients or cases. {@code purpose} selects an independent hash. */
-    Set<String> of(Collection<String> groups, String purpose) {
-        return select(groups, purpose, Map.of());
+    /** Returns the test groups among these patients or cases. */
+    Set<String> of(Collection<String> groups) {
+        return select(groups, Map.of());
     }
 
-    private Set<String> select(Collection<String> groups, String purpose, Map<String, Boolean> isTested) {
+    private Set<String> select(Collection<String> groups, Map<String, Boolean> isTested) {
         List<String> ranked = groups.stream()
                 .distinct()
-                .map(group -> Map.entry(group, rank(purpose + group)))
+                .map(group -> Map.entry(group, rank(group)))
                 .sorted(Map.Entry.comparingByValue())
                 .map(Map.Entry::getKey)
                 .toList();

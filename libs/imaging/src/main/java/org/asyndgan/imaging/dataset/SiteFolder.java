@@ -135,18 +135,6 @@ public record SiteFolder(
         return dot > 0 && EXTENSIONS.contains(name.substring(dot + 1).toLowerCase(Locale.ROOT));
     }
 
-    /** Returns a split for hyperparameter tuning: a fifth of the training patients replaces the real test cases. */
-    public SiteFolder forTuning() {
-        Set<String> tested = HeldOut.FIFTH.of(
-                cases(Split.TRAIN).stream().map(CaseFiles::group).toList(), "tuning ");
-        List<CaseFiles> left = cases.stream()
-                .filter(files -> files.split() != Split.TEST)
-                .map(files ->
-                        files.split() == Split.TRAIN && tested.contains(files.group()) ? files.with(Split.TEST) : files)
-                .toList();
-        return withCases(left);
-    }
-
     /** Returns the site with only the cases of these splits. */
     public SiteFolder only(Set<Split> splits) {
         List<CaseFiles> left =

@@ -20,7 +20,7 @@ import org.asyndgan.imaging.dataset.WarningCode;
  */
 final class CaseComparison {
 
-    /** One case is weaker evidence than a site, and a site has many. {@code asyndgan conventions} measures both error rates. */
+    /** One case is weaker evidence than a site, and a site has many. {@code ConventionRatesTest} measures both error rates. */
     private static final double MIN_GAIN = 8;
 
     private static final int MIN_CASES = 6;

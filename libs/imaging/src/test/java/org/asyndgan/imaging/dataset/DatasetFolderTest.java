@@ -157,39 +157,6 @@ class DatasetFolderTest {
     }
 
     @Test
-    void usesTrainingPatientsAsTestCasesWhenTuning() {
-        TestImages.site(root.resolve("mercy"), 7);
-        TestImages.site(root.resolve("st-mary"), 1);
-        manifest(
-                "file,site,patient,split",
-                "00.png,mercy,p1,train",
-                "01.png,mercy,p2,test",
-                "02.png,mercy,p3,train",
-                "03.png,mercy,p6,train",
-                "04.png,mercy,p6,train",
-                "05.png,mercy,p5,val",
-                "06.png,mercy,p4,train",
-                "00.png,st-mary,p7,test");
-
-        DatasetFolder folder = DatasetFolder.open(root).forTuning();
-
-        SiteFolder mercy = folder.sites().get(0);
-        assertThat(folder.sites()).containsExactly(mercy);
-        assertThat(mercy.patients(Split.TRAIN)).containsExactly("p1", "p3", "p4");
-        assertThat(mercy.patients(Split.VALIDATION)).containsExactly("p5");
-        assertThat(mercy.cases(Split.TEST)).extracting(CaseFiles::name).containsExactly("03", "04");
-    }
-
-    @Test
-    void selectsTuningCasesByAnIndependentHashIfNoPatientsAreNamed() {
-        TestImages.site(root.resolve("mercy"), 10);
-
-        assertThat(SiteFolder.open(root.resolve("mercy")).forTuning().cases(Split.TEST))
-                .extracting(CaseFiles::name)
-                .containsExactly("04", "06");
-    }
-
-    @Test
     void pairsNamesThatDifferInTheirUnicodeFormAlone() {
         int[] pixels = new int[64];
         TestImages.grey(root.resolve("images").resolve("gr\u00f6\u00dfe.png"), 8, pixels);
@@ -277,8 +244,8 @@ class DatasetFolderTest {
     void holdsOutAboutAFifth() {
         List<String> names = IntStream.range(0, 1000).mapToObj(i -> "case" + i).toList();
 
-        assertThat(HeldOut.FIFTH.of(names, "")).hasSizeBetween(160, 240);
-        assertThat(HeldOut.ALL.of(names, "")).hasSize(1000);
+        assertThat(HeldOut.FIFTH.of(names)).hasSizeBetween(160, 240);
+        assertThat(HeldOut.ALL.of(names)).hasSize(1000);
     }
 
     @Test

@@ -1,202 +1,237 @@
 package org.asyndgan.lab.attack;
 
-import java.io.PrintWriter;
+import java.io.IOException;
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
-import java.util.TreeMap;
-import java.util.function.Consumer;
-import java.util.function.Function;
-import org.asyndgan.base.CodedException;
-import org.asyndgan.base.ErrorCode;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.asyndgan.base.LazyList;
 import org.asyndgan.cli.attack.Attack;
-import org.asyndgan.cli.attack.DenoiserAttacks;
-import org.asyndgan.cli.attack.DenoiserReconstruction;
-import org.asyndgan.cli.attack.MaskMembership;
-import org.asyndgan.cli.attack.MaskMembership.Candidate;
 import org.asyndgan.cli.attack.Reconstruction;
+import org.asyndgan.cli.option.LabelOptions;
 import org.asyndgan.cli.plan.LocalData;
+import org.asyndgan.cli.plan.Preset;
 import org.asyndgan.cli.plan.RunFolder;
+import org.asyndgan.cli.plan.RunPlanner;
 import org.asyndgan.cli.progress.LogFile;
-import org.asyndgan.discriminator.algorithm.LocalSite;
-import org.asyndgan.discriminator.algorithm.denoiser.DenoiserPlan;
-import org.asyndgan.discriminator.algorithm.denoiser.DenoiserTraining;
-import org.asyndgan.discriminator.worker.SiteSecret;
-import org.asyndgan.generator.algorithm.dataset.DatasetPlan;
-import org.asyndgan.generator.algorithm.dataset.GeneratorFile;
-import org.asyndgan.generator.algorithm.folding.GeneratorSnapshot;
-import org.asyndgan.generator.algorithm.image.CaseRenderer;
-import org.asyndgan.generator.algorithm.image.Style;
+import org.asyndgan.cli.progress.Screen;
+import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
+import org.asyndgan.discriminator.algorithm.secret.SimulatedSecret;
+import org.asyndgan.imaging.dataset.DatasetFolder;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.SiteFolder;
-import org.asyndgan.nn.network.Network;
+import org.asyndgan.imaging.inspect.DatasetSummary;
+import org.asyndgan.nn.backend.Engine;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SiteId;
-import org.asyndgan.runtime.checkpoint.Snapshot;
-import org.asyndgan.runtime.checkpoint.SnapshotFile;
-import org.asyndgan.runtime.checkpoint.SnapshotFolder;
-import org.asyndgan.segmentation.evaluation.ResultFolder;
+import org.asyndgan.segmentation.evaluation.TextTable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
-/** {@code asyndgan attack}: runs privacy attacks against a finished run. */
+/** {@code asyndgan attack}: attacks parts of a run, which is either finished or only planned from its data. */
 @Command(
         name = "attack",
         description = {
-            "Attacks a finished demo or train run: infers membership from its masks and denoisers, and reconstructs"
-                    + " images from its generator, denoisers and gradients.",
-            "Prints the results, and writes audit.json and linkage.json to the run folder. A failed attack does not prove privacy."
+            "Attacks parts of a run, on one thread and without Kafka. A failed attack does not prove privacy.",
+            "  masks      infers who took part from new masks, in five splits of the patients",
+            "  copies     counts the copy check's false alarms and missed copies",
+            "  guard      attacks denoisers that lack patient ids or have a rare class",
+            "  weights    attacks the U-Net's weights that a site sends",
+            "These need a finished run:",
+            "  denoiser   infers membership and reconstructs images from a site's denoiser",
+            "  gradients  reconstructs images from a site's discriminator",
+            "  rounds     repeats the rounds with a site hostile, beside the next two"
         },
-        footer = "  ./asyndgan attack --run demo")
-public final class AttackCommand implements Runnable {
+        footer = {
+            "  ./asyndgan attack --data samples/nuclei --on masks,copies",
+            "  ./asyndgan attack --run demo --on rounds --site tissue"
+        })
+public final class AttackCommand implements Callable<Integer> {
 
-    private static final int MIN_MEMBERS = 4;
-    private static final int MIN_NON_MEMBERS = 2;
+    @Option(names = "--on", required = true, paramLabel = "PART", split = ",", description = "The parts to attack.")
+    private List<Part> parts;
 
-    @Spec
-    private CommandSpec spec;
-
-    @Option(names = "--run", required = true, paramLabel = "NAME", description = "Name of the run.")
+    @Option(names = "--run", paramLabel = "NAME", description = "Name of a finished run.")
     private String name;
 
     @Option(names = "--runs", paramLabel = "DIR", description = "Folder that contains the runs (${DEFAULT-VALUE}).")
     private Path runs = Path.of("runs");
 
     @Option(
+            names = "--data",
+            paramLabel = "DIR",
+            description = "Instead plans a default run for these sites, or this site.")
+    private Path data;
+
+    @Option(names = "--image-size", paramLabel = "N", description = "Image size of that run (from the data).")
+    private Integer imageSize;
+
+    @Mixin
+    private final LabelOptions labels = new LabelOptions();
+
+    @Option(names = "--site", paramLabel = "NAME", description = "Only this site. Default: each in turn.")
+    private String siteName;
+
+    @Option(
             names = "--images",
             paramLabel = "N",
-            description =
-                    "Number of images to reconstruct from each discriminator, or 0 for none. Each takes about two minutes at 64 pixels"
-                            + " (${DEFAULT-VALUE}).")
-    private int reconstructed = 2;
+            description = "Images to reconstruct from gradients or weights (${DEFAULT-VALUE}).")
+    private int images = 2;
+
+    @Option(
+            names = "--strangers",
+            paramLabel = "N",
+            description = "Images of each other site for the copy check (${DEFAULT-VALUE}).")
+    private int strangers = 50;
 
     @Override
-    public void run() {
-        if (reconstructed < 0) {
-            throw new IllegalArgumentException("--images " + reconstructed + " is negative; choose 0 or more");
-        }
+    public Integer call() throws IOException {
+        require((name == null) != (data == null), "Pass either --run or --data");
+        require(
+                name == null || (imageSize == null && labels.rules.isEmpty()),
+                "A finished run has its own --image-size and --label-map; leave them out");
+        require(images > 0 && strangers > 0, "--images and --strangers must be at least 1");
         LogFile.anywhere();
+        Engine.useThreads(1);
+        try (Screen screen = Screen.open()) {
+            Subject subject = name == null ? planned() : finished(screen);
+            parts.forEach(subject::requireHas);
+            List<SiteFolder> sites = siteName == null ? subject.sites : List.of(subject.site(siteName));
+            int tables = 0;
+            for (Part part : parts) {
+                // New masks mix the shapes of all sites.
+                for (List<SiteFolder> group : part == Part.MASKS ? List.of(sites) : LazyList.partition(sites, 1)) {
+                    screen.stage("Attacking the " + part + " of "
+                            + group.stream().map(SiteFolder::name).toList());
+                    for (TextTable table : attack(part, subject, group, screen)) {
+                        screen.result(table.markdown().lines().toList());
+                        tables++;
+                    }
+                }
+            }
+            return tables > 0 ? 0 : 1;
+        }
+    }
+
+    private Subject planned() {
+        DatasetFolder folder = DatasetFolder.open(data).with(labels.mapping());
+        var planner = new RunPlanner(Preset.DEFAULT, imageSize == null ? Map.of() : Map.of("image.size", imageSize));
+        return new Subject(planner.plan(DatasetSummary.of(folder).profile()), folder.trainingSites(), Optional.empty());
+    }
+
+    private Subject finished(Screen screen) {
         RunFolder folder = RunFolder.existing(runs, name);
-        LocalData data = LocalData.of(folder);
-        PrintWriter out = spec.commandLine().getOut();
-
-        Map<SiteFolder, SiteDataset> datasets = new LinkedHashMap<>();
-        for (SiteFolder site : data.sites()) {
-            datasets.put(site, data.loadAsShared(folder, site, folder.run()));
-        }
-        // The masks come first, because the attacks on images take much longer.
-        List<SiteId> inDataset = GeneratorFile.read(RunFolder.findResult(folder.path(), GeneratorFile.NAME))
-                .sites();
-        List<Attack> linkage = attackMasks(
-                folder.run(),
-                data.datasetPlan(folder, folder.run(), inDataset),
-                datasets.values().stream()
-                        .filter(site -> inDataset.contains(new SiteId(site.site())))
-                        .toList(),
-                out);
-        ResultFolder results = new ResultFolder(folder.path());
-        results.writeJson("linkage.json", linkage);
-        Map<String, SiteAudit> audits = new TreeMap<>();
-        for (SiteFolder site : data.sites()) {
-            SiteDataset images = datasets.get(site);
-            byte[] secret = SiteSecret.read(folder.state(), new SiteId(images.site()));
-            if (images.trainSize() >= MIN_MEMBERS && images.testSamples().size() >= MIN_NON_MEMBERS) {
-                SiteAudit audit = attack(folder, images, secret, run -> data.loadAsShared(folder, site, run));
-                out.println(site.name());
-                audit.print(out);
-                audits.put(site.name(), audit);
-            }
-        }
-        if (audits.isEmpty()) {
-            throw new CodedException(
-                    ErrorCode.AUDIT_TOO_FEW_IMAGES,
-                    "No site of run " + name + " has the " + MIN_MEMBERS + " training and " + MIN_NON_MEMBERS
-                            + " held-out images that the attacks on images need. Mark more cases as \"test\" in the manifest's"
-                            + " split column and train again.");
-        }
-        results.writeJson("audit.json", audits);
+        LocalData local = LocalData.of(folder);
+        return new Subject(folder.run(), local.sites(), Optional.of(new FinishedRun(folder, local, screen)));
     }
 
-    /** Prints how the published masks compare with the real ones, and what they tell about membership. */
-    private static List<Attack> attackMasks(
-            RunSettings run, DatasetPlan plan, List<SiteDataset> sites, PrintWriter out) {
-        double sliceSpacing = plan.masks().stream().anyMatch(mask -> mask.depth() > 1)
-                ? run.image().sliceSpacing()
-                : 0;
-        List<Candidate> candidates = sites.stream()
-                .flatMap(site -> Candidate.allOf(site, sliceSpacing).stream())
+    private List<TextTable> attack(Part part, Subject subject, List<SiteFolder> group, Screen screen)
+            throws IOException {
+        SiteFolder site = group.get(0);
+        return switch (part) {
+            case MASKS ->
+                List.of(LinkageTrial.table(
+                        subject.run, group.stream().map(subject::images).toList(), screen));
+            case COPIES -> List.of(plantCopies(subject, site, screen));
+            case GUARD -> List.of(DenoiserTrial.table(subject.run, subject.images(site), screen));
+            case WEIGHTS -> attackWeights(subject.run, site);
+            case DENOISER -> subject.finished.orElseThrow().attackDenoiser(site);
+            case GRADIENTS -> subject.finished.orElseThrow().attackGradients(site, images);
+            case ROUNDS ->
+                List.of(HostileTrial.of(subject.finished.orElseThrow()).table(site, screen));
+        };
+    }
+
+    private TextTable plantCopies(Subject subject, SiteFolder site, Screen screen) {
+        PlantedCopies planted = PlantedCopies.of(subject.masks(site));
+        int count = planted.site().count();
+        screen.note(
+                (count - planted.sources().size()) + " of " + count + " images are nearly empty, and are not copied.");
+        List<SharedMasks> others = subject.sites.stream()
+                .filter(other -> !other.equals(site))
+                .map(subject::masks)
                 .toList();
-        List<Attack> attacks =
-                new MaskMembership(candidates, plan.masks(), run.sliceDistance()).attack(run.classLayout());
-        out.println(plan.comparison().markdown(run::className));
-        out.println("Membership of patients, from the masks of the synthetic data set");
-        out.println(
-                attacks.isEmpty()
-                        ? "Not measured: it needs 4 training and 2 held-out patients with labels."
-                        : Attack.table(attacks).markdown());
-        return attacks;
+        return CopyCheckTrial.table(subject.run, planted, others, strangers);
     }
 
-    private SiteAudit attack(
-            RunFolder folder, SiteDataset images, byte[] secret, Function<RunSettings, SiteDataset> loader) {
-        RunSettings run = folder.run();
-
-        var ofGenerator = new GeneratorSnapshot(snapshot(folder.stateOf("generator")));
-        Style style = ofGenerator
-                .style(new SiteId(images.site()))
-                .orElseThrow(() -> new CodedException(
-                        ErrorCode.NOTHING_TO_EXPORT,
-                        "Site " + images.site() + " never joined the run, so there is nothing to attack."));
-        try (CaseRenderer generator = ofGenerator.open(/* isAveraged= */ true);
-                Network discriminator = run.discriminatorNetwork().open(0)) {
-            discriminator
-                    .parameters()
-                    .assign(snapshot(folder.stateOf("site-" + images.site()))
-                            .read(Object.class)
-                            .tensor(Snapshot.WEIGHTS));
-            var site = new AuditedSite(
-                    run, images, images.testSamples(), LocalData.sharedMasks(folder, images, secret), discriminator);
-            PrintWriter progress = spec.commandLine().getErr();
-            Consumer<String> starting =
-                    attack -> progress.println("Reconstructing images of " + images.site() + ": " + attack);
-            List<Reconstruction> reconstructions = reconstructed == 0
-                    ? List.of()
-                    : new ReconstructionAttacks(site, generator, style, reconstructed).run(loader, starting);
-            DenoiserPlan plan = LocalSite.denoiserPlan(run, site.masks(), secret);
-            return DenoiserTraining.stored(
-                            plan,
-                            folder.stateOf("site-" + images.site()),
-                            spec.commandLine().getErr()::println)
-                    .map(trained -> DenoiserAttacks.of(
-                            plan, trained, LocalData.sharedMasks(folder, images.ofTestCases(), secret)))
-                    .map(attacks -> new SiteAudit(attacks.membership(), attacks.reconstructions(), reconstructions))
-                    .orElse(new SiteAudit(List.of(), List.of(), reconstructions));
+    private List<TextTable> attackWeights(RunSettings run, SiteFolder site) {
+        try (var attacks = WeightAttacks.of(run, site)) {
+            return List.of(Reconstruction.table(attacks.reconstruction(images)), Attack.table(attacks.membership()));
         }
     }
 
-    private SnapshotFile snapshot(Path state) {
-        return SnapshotFolder.latestIn(state, spec.commandLine().getErr()::println)
-                .orElseThrow(() -> new CodedException(
-                        ErrorCode.NOTHING_TO_EXPORT, state + " contains no snapshot. Let the run finish first."));
+    private static void require(boolean condition, String message) {
+        if (!condition) {
+            throw new IllegalArgumentException(message);
+        }
     }
 
-    /** The results for one site. The first two lists are empty if it has answered from no denoiser. */
-    record SiteAudit(
-            List<Attack> membership, List<DenoiserReconstruction> fromDenoiser, List<Reconstruction> reconstructions) {
+    private enum Part {
+        MASKS("a run with new masks"),
+        COPIES("a run with a draft and at least two sites"),
+        GUARD("a run with a draft"),
+        WEIGHTS("a run with rounds"),
+        DENOISER("a finished --run"),
+        GRADIENTS("a finished --run"),
+        ROUNDS("a finished --run with rounds");
 
-        void print(PrintWriter out) {
-            if (fromDenoiser.isEmpty()) {
-                out.println("The site's state has no denoiser that it may answer from, so none was attacked.");
-            } else {
-                out.println(Attack.table(membership).markdown());
-                out.println(DenoiserReconstruction.table(fromDenoiser).markdown());
-            }
-            if (!reconstructions.isEmpty()) {
-                out.println(Reconstruction.table(reconstructions).markdown());
-            }
+        private final String requirement;
+
+        Part(String requirement) {
+            this.requirement = requirement;
+        }
+
+        @Override
+        public String toString() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    /** The attacked run and its sites. */
+    private static final class Subject {
+
+        final RunSettings run;
+        final List<SiteFolder> sites;
+        final Optional<FinishedRun> finished;
+        private final Map<String, SharedMasks> masks = new HashMap<>();
+
+        Subject(RunSettings run, List<SiteFolder> sites, Optional<FinishedRun> finished) {
+            this.run = run;
+            this.sites = sites;
+            this.finished = finished;
+        }
+
+        void requireHas(Part part) {
+            boolean hasPart =
+                    switch (part) {
+                        case MASKS -> !run.generator().realMasks();
+                        case COPIES -> run.draftSteps() > 0 && sites.size() > 1;
+                        case GUARD -> run.draftSteps() > 0;
+                        case WEIGHTS -> run.hasRounds();
+                        case DENOISER, GRADIENTS -> finished.isPresent();
+                        case ROUNDS -> finished.isPresent() && run.hasRounds();
+                    };
+            require(hasPart, "--on " + part + " needs " + part.requirement);
+        }
+
+        SiteFolder site(String name) {
+            List<String> names = sites.stream().map(SiteFolder::name).toList();
+            require(names.contains(name), "--site " + name + " is unknown; choose from " + names);
+            return sites.get(names.indexOf(name));
+        }
+
+        SiteDataset images(SiteFolder site) {
+            return SiteDataset.load(site, run.classTable(), run.dataset());
+        }
+
+        SharedMasks masks(SiteFolder site) {
+            return masks.computeIfAbsent(
+                    site.name(),
+                    name -> SharedMasks.of(run, images(site), SimulatedSecret.of(run.seed(), new SiteId(name))));
         }
     }
 }

@@ -6,16 +6,20 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.function.ToDoubleBiFunction;
+import java.util.stream.IntStream;
 import org.asyndgan.base.EvenlySpaced;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.LazyList;
 import org.asyndgan.base.Seed;
 import org.asyndgan.cli.attack.Attack;
 import org.asyndgan.cli.attack.Reconstruction;
+import org.asyndgan.imaging.dataset.SiteDataset;
+import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.unet.FineTuning;
 import org.asyndgan.unet.RoundSchedule;
+import org.asyndgan.unet.SegmentationData;
 import org.asyndgan.unet.SegmentationTraining;
 
 /**
@@ -35,6 +39,7 @@ final class WeightAttacks implements AutoCloseable {
 
     static final int GROUPS = 3;
 
+    private static final int MAX_PATIENTS_PER_GROUP = 10;
     private static final int SLICES_PER_PATIENT = 8;
 
     private final RunSettings run;
@@ -61,6 +66,27 @@ final class WeightAttacks implements AutoCloseable {
         this.sent = SegmentationTraining.initialWeights(shortest);
         this.replica = new UNetReplica(shortest);
         this.afterShortest = updates(shortest, run.segmentation().rounds());
+    }
+
+    /** Prepares attacks on groups of a site's first training patients. */
+    static WeightAttacks of(RunSettings planned, SiteFolder site) {
+        RunSettings run = planned.with(Map.of("image.body", false, "image.views", 1));
+        SiteDataset dataset = SiteDataset.load(site, run.classTable(), run.dataset());
+        List<TrainingSample> samples = SegmentationData.windows(run, dataset);
+        List<List<Integer>> all = List.copyOf(dataset.imagesByPatient());
+        int patients = Math.min(MAX_PATIENTS_PER_GROUP, all.size() / GROUPS);
+        if (patients < 2) {
+            throw new IllegalArgumentException("Site " + site.name() + " has " + all.size()
+                    + " training patients, but the attacks on weights need " + 2 * GROUPS + "; choose another site");
+        }
+        List<Group> groups = new ArrayList<>();
+        for (int first = 0; first < GROUPS; first++) {
+            groups.add(new Group(IntStream.iterate(first, i -> i + GROUPS)
+                    .limit(patients)
+                    .mapToObj(i -> all.get(i).stream().map(samples::get).toList())
+                    .toList()));
+        }
+        return new WeightAttacks(run, groups);
     }
 
     /** What each group sends last if it starts in this round, and then always gets its own weights back. */

@@ -1,7 +1,6 @@
 /**
- * Attacks on a finished local run, which need the state of the centre and of all sites.
+ * Attacks on the parts of a run, which {@code AttackCommand} lists. Not part of the distribution.
  *
- * <p>{@code AttackCommand} runs {@code ReconstructionAttacks} on the generator and the discriminators, and the attacks
- * of {@code org.asyndgan.cli.attack} on the masks and the denoisers.
+ * <p>The attacks on a denoiser are in {@code org.asyndgan.cli.attack}, because a hospital runs them with {@code audit}.
  */
 package org.asyndgan.lab.attack;

@@ -26,7 +26,7 @@ import org.asyndgan.protocol.RunSettings;
  * Manages the workers of one run as child processes, which the caller starts and stops by role. The generator gets the
  * run file; every other worker gets only its own settings. Not thread-safe.
  */
-public final class ManagedWorkers implements AutoCloseable {
+final class ManagedWorkers implements AutoCloseable {
 
     private static final Duration TIME_TO_STOP = Duration.ofSeconds(60);
 
@@ -51,17 +51,7 @@ public final class ManagedWorkers implements AutoCloseable {
             RunFolder folder,
             Map<String, String> properties,
             List<String> javaOptions) {
-        this(
-                stack,
-                run,
-                new LocalSettings(data.toString(), List.of(), Scoring.SYNTHETIC_ONLY, properties),
-                folder,
-                javaOptions);
-    }
-
-    public ManagedWorkers(
-            LocalStack stack, RunSettings run, LocalSettings local, RunFolder folder, List<String> javaOptions) {
-        folder.keep(run, local);
+        folder.keep(run, new LocalSettings(data.toString(), List.of(), Scoring.SYNTHETIC_ONLY, properties));
         this.run = folder.run();
         this.data = LocalData.of(folder);
         this.link = RunFolder.link(stack);
@@ -73,7 +63,7 @@ public final class ManagedWorkers implements AutoCloseable {
     }
 
     /** The roles: {@code generator}, {@code site-NAME} for each site, and {@code segmenter}. */
-    public Set<String> roles() {
+    Set<String> roles() {
         return commands.keySet();
     }
 
@@ -91,7 +81,7 @@ public final class ManagedWorkers implements AutoCloseable {
     }
 
     /** Starts a worker. Throws {@link IllegalStateException} if it is already running. */
-    public void start(String role) {
+    void start(String role) {
         if (isAlive(role)) {
             throw new IllegalStateException("The " + role + " is already running; stop it before starting it again");
         }
@@ -128,12 +118,12 @@ public final class ManagedWorkers implements AutoCloseable {
         return roles().stream().allMatch(this::isDone);
     }
 
-    public boolean isDone(String role) {
+    boolean isDone(String role) {
         return started.containsKey(role) && started.get(role).isDone();
     }
 
     /** Fails with ADG-704 if any worker has failed. */
-    public void requireHealthy() {
+    void requireHealthy() {
         started.values().forEach(WorkerProcess::requireHealthy);
     }
 

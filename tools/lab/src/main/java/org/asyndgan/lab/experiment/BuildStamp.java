@@ -57,7 +57,7 @@ record BuildStamp(String hash) {
             } else if (!Files.exists(stamp) || !Files.readString(stamp).equals(hash)) {
                 throw new CodedException(
                         ErrorCode.RUN_EXISTS,
-                        "The runs in " + runs + " were not started by `results` with this build, so their scores"
+                        "The runs in " + runs + " were not started by `quality` with this build, so their scores"
                                 + " would say nothing about it. Choose a new folder with --runs, or check out the"
                                 + " sources that started them.");
             }

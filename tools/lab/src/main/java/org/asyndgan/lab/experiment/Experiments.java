@@ -2,7 +2,6 @@ package org.asyndgan.lab.experiment;
 
 import org.asyndgan.cli.Asyndgan;
 import org.asyndgan.lab.attack.AttackCommand;
-import org.asyndgan.lab.attack.WeightAttackCommand;
 import org.asyndgan.lab.pretrain.PretrainCommand;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -10,19 +9,7 @@ import picocli.CommandLine.Command;
 /** The entry point of the commands that measure the method. */
 @Command(
         name = "asyndgan",
-        subcommands = {
-            ExperimentCommand.class,
-            CompareCommand.class,
-            StagesCommand.class,
-            RoundsCommand.class,
-            ResultsCommand.class,
-            GaussiansCommand.class,
-            PretrainCommand.class,
-            GuardsCommand.class,
-            ConventionsCommand.class,
-            AttackCommand.class,
-            WeightAttackCommand.class
-        })
+        subcommands = {QualityCommand.class, AttackCommand.class, GaussiansCommand.class, PretrainCommand.class})
 public final class Experiments {
 
     public static void main(String[] arguments) {

@@ -68,11 +68,6 @@ public final class InProcessTraining implements AutoCloseable {
                 .toList();
     }
 
-    /** Returns one line per site on the training and the check of its denoiser; none in a run without a draft. */
-    List<String> denoiserVerdicts() {
-        return run.denoiserSteps() > 0 ? loops.denoiserVerdicts() : List.of();
-    }
-
     @Override
     public void close() {
         central.close();

@@ -1,7 +1,6 @@
 /**
- * The paper's comparisons in one process, without Kafka. Not part of the distribution.
+ * Measures the quality of the method. Not part of the distribution.
  *
- * <p>{@link org.asyndgan.lab.experiment.Experiment} repeats a comparison over seeds and folds, and writes the report.
- * {@code Gaussians} is the paper's toy problem.
+ * <p>{@code QualityCommand} scores runs and their stages. {@code Gaussians} is the paper's toy problem.
  */
 package org.asyndgan.lab.experiment;

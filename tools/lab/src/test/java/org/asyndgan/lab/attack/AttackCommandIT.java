@@ -2,27 +2,22 @@ package org.asyndgan.lab.attack;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.awt.image.BufferedImage;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
 import javax.imageio.ImageIO;
 import org.asyndgan.cli.Asyndgan;
-import org.asyndgan.lab.experiment.Experiments;
+import org.asyndgan.lab.bench.Squares;
+import org.asyndgan.lab.experiment.Lab;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import picocli.CommandLine;
 
-/** {@code asyndgan attack} on a tiny run. */
+/** {@code asyndgan attack} on a tiny run, and on data alone. */
 @Tag("long")
 class AttackCommandIT {
 
@@ -32,7 +27,7 @@ class AttackCommandIT {
     Path folder;
 
     @Test
-    void attacksEachSiteAndWritesNothingButItsNumbers() throws Exception {
+    void attacksEachSiteAndWritesNothing() throws Exception {
         // Only mercy has the five training patients that a denoiser needs.
         writeSite("mercy", 7);
         writeSite("north", 6);
@@ -42,28 +37,55 @@ class AttackCommandIT {
         Path path = folder.resolve("runs/audited");
         List<String> before = inside(path);
 
-        attack(0);
-
-        JsonNode numbers = numbers(path);
         for (String site : List.of("mercy", "north")) {
-            assertThat(numbers.path(site).path("reconstructions"))
+            assertThat(Lab.rows(attack(0, "gradients", site)).stream().skip(2))
                     .hasSize(8)
-                    .allSatisfy(attack -> assertThat(attack.required("members")).isNotEmpty());
+                    .allSatisfy(
+                            row -> assertThat(Double.parseDouble(row.get(1))).isBetween(-1.0, 1.0));
         }
-        assertThat(number(numbers, "mercy", "denoiser, relative to a weak one")).isBetween(0.0, 1.0);
-        assertThat(numbers.path("mercy").path("fromDenoiser")).hasSize(9);
-        assertThat(numbers.path("north").required("fromDenoiser")).isEmpty();
-        assertThat(inside(path)).isEqualTo(with(before, "audit.json", "linkage.json"));
-        assertThat(path.resolve("linkage.json")).content().contains("labels, aligned: calibrated");
+        String ofDenoiser = attack(0, "denoiser", "mercy");
+        assertThat(ofDenoiser).containsPattern("denoiser, relative to a weak one +\\| +(0\\.\\d+|1\\.000)");
+        assertThat(Lab.rows(ofDenoiser.substring(ofDenoiser.lastIndexOf("\n\n|"))))
+                .hasSize(2 + 9);
+        assertThat(attack(1, "denoiser", "north")).contains("Not attacked", "no denoiser");
+        assertThat(inside(path)).isEqualTo(before);
 
-        Files.delete(path.resolve("audit.json"));
-        Files.delete(path.resolve("linkage.json"));
         markHeldOut(path.resolve("data"), 1);
 
-        // North has no cases in the data set, so its held-out patient does not count for the masks.
-        assertThat(attack(1)).contains("Not measured", "(ADG-325)");
-        assertThat(path.resolve("audit.json")).doesNotExist();
-        assertThat(path.resolve("linkage.json")).hasContent("[ ]");
+        assertThat(attack(1, "denoiser,gradients", "mercy")).contains("Not attacked", "2 test images");
+    }
+
+    @Test
+    void averagesEachAttackOnMasksOverFiveSplits() {
+        assertThat(Lab.run(0, "attack", "--on=masks", "--data=../../samples/nuclei/tissue", "--image-size=32"))
+                .contains("as a lesion (score ")
+                .containsPattern("labels, aligned: span +\\| +0\\.\\d\\d +\\|.*\\| +5 +\\|")
+                .contains("labels, upright: best");
+    }
+
+    @Test
+    void countsFalseAlarmsAndFoundCopies() {
+        Squares.write(folder.resolve("noisy/a"), 64, 10, new SplittableRandom(1));
+        Squares.write(folder.resolve("noisy/b"), 64, 10, new SplittableRandom(2));
+        // The third site has the second one's images, so these two are no strangers.
+        Squares.write(folder.resolve("noisy/c"), 64, 10, new SplittableRandom(2));
+
+        assertThat(copiesAt("a"))
+                .containsPattern("draft \\d+ 0 [1-9]\\d* .*\\) 0 100")
+                .containsPattern("data set \\d+ 0 [1-9]\\d+ ")
+                .containsPattern(" 0 of \\d+ images are nearly empty");
+        assertThat(copiesAt("b")).containsPattern("refiner .*\\) 100 ").containsPattern("data set \\d+ [1-9]");
+    }
+
+    private String copiesAt(String site) {
+        return Lab.run(
+                        0,
+                        "attack",
+                        "--on=copies",
+                        "--data=" + folder.resolve("noisy"),
+                        "--site=" + site,
+                        "--strangers=500")
+                .replaceAll("[| ]+", " ");
     }
 
     /** Replaces flat images, on which the site's check of its denoiser would compare nothing but resampled edges. */
@@ -98,68 +120,45 @@ class AttackCommandIT {
 
     private void train() throws IOException {
         Path runFile = Files.writeString(folder.resolve("small-draft.json"), "{\"draft\": {\"size\": 16}}");
-        execute(
-                Asyndgan.commandLine(),
-                0,
-                "train",
-                "--data=" + folder.resolve("data"),
-                "--run=audited",
+        String[] train = {
+            "train",
+            "--data=" + folder.resolve("data"),
+            "--run=audited",
+            "--runs=" + folder.resolve("runs"),
+            "--run-file=" + runFile,
+            "--image-size=" + SIDE,
+            "--mode=sync",
+            "--steps=10",
+            "--batch-size=2",
+            "--draft-steps=3",
+            "--draft-unchecked",
+            "--draft-site-steps=3",
+            "--generator-width=4",
+            "--discriminator-width=4",
+            "--segmentation-steps=5",
+            "--segmentation-width=4",
+            "--no-baselines",
+            "--no-live",
+            "--accept=all"
+        };
+        assertThat(Asyndgan.commandLine(train).execute(train)).isZero();
+    }
+
+    private String attack(int exitCode, String parts, String site) {
+        return Lab.run(
+                exitCode,
+                "attack",
                 "--runs=" + folder.resolve("runs"),
-                "--run-file=" + runFile,
-                "--image-size=" + SIDE,
-                "--mode=sync",
-                "--steps=10",
-                "--batch-size=2",
-                "--draft-steps=3",
-                "--draft-unchecked",
-                "--draft-site-steps=3",
-                "--generator-width=4",
-                "--discriminator-width=4",
-                "--segmentation-steps=5",
-                "--segmentation-width=4",
-                "--no-baselines",
-                "--no-live",
-                "--accept=all");
-    }
-
-    private String attack(int exitCode) {
-        String runs = "--runs=" + folder.resolve("runs");
-        return execute(Experiments.commandLine(), exitCode, "attack", "--run=audited", "--images=1", runs);
-    }
-
-    private static String execute(CommandLine command, int exitCode, String... arguments) {
-        var output = new StringWriter();
-        var out = new PrintWriter(output, true);
-        assertThat(command.setOut(out).setErr(out).execute(arguments))
-                .as(output::toString)
-                .isEqualTo(exitCode);
-        return output.toString();
-    }
-
-    private JsonNode numbers(Path run) throws IOException {
-        return new ObjectMapper().readTree(run.resolve("audit.json").toFile());
-    }
-
-    /** An attack's AUC. */
-    private static double number(JsonNode numbers, String site, String attack) {
-        for (JsonNode curve : numbers.path(site).path("membership")) {
-            if (curve.path("name").asText().equals(attack)) {
-                return curve.required("auc").required("value").asDouble();
-            }
-        }
-        throw new AssertionError("No attack " + attack + " on " + site + " in " + numbers);
+                "--run=audited",
+                "--images=1",
+                "--on=" + parts,
+                "--site=" + site);
     }
 
     private static List<String> inside(Path path) throws IOException {
         try (Stream<Path> entries = Files.list(path)) {
             return entries.map(entry -> entry.getFileName().toString()).sorted().toList();
         }
-    }
-
-    private static List<String> with(List<String> names, String... more) {
-        List<String> all = new ArrayList<>(names);
-        all.addAll(List.of(more));
-        return all.stream().sorted().toList();
     }
 
     /** Holds out the last of mercy's seven and north's six cases; an audit needs at least two. */

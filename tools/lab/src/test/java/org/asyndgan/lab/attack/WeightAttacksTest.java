@@ -12,9 +12,11 @@ import org.asyndgan.cli.attack.Attack;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.protocol.RunSettings;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Each patient has one image and one mask of unrelated noise, which a U-Net can only memorise. */
+@Tag("long")
 class WeightAttacksTest {
 
     private static final int SIDE = 16;

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What we measure with {@code experiment} must be the run that users get from {@code train} and {@code plan}. */
+/** What we measure with {@code train} must be the run that a federation gets from {@code plan}. */
 @Tag("long")
 class SameRunFileTest {
 
@@ -23,7 +23,7 @@ class SameRunFileTest {
     Path folder;
 
     @Test
-    void trainPlanAndExperimentWriteTheSameRunFileWhateverTheMachine() throws Exception {
+    void trainAndPlanWriteTheSameRunFileWhateverTheMachine() throws Exception {
         for (String site : List.of("mercy", "north")) {
             Path images = folder.resolve("data").resolve(site);
             Squares.write(images, 256, 7, new SplittableRandom(site.hashCode()));
@@ -36,12 +36,11 @@ class SameRunFileTest {
 
         Path planned = folder.resolve("planned.json");
         succeed("plan", folder + "/mercy.json", folder + "/north.json", "--out=" + planned, "--accept=all");
-        String onOneCore = runFile("one/run", 1, Asyndgan.class, "train", "--run=run", "--runs=one");
-        String onManyCores = runFile("many/run", 32, Asyndgan.class, "train", "--run=run", "--runs=many");
-        String measured = runFile("out", 4, Experiments.class, "experiment", "--out=out");
+        String onOneCore = runFile("one/run", 1, "train", "--run=run", "--runs=one");
+        String onManyCores = runFile("many/run", 32, "train", "--run=run", "--runs=many");
 
-        assertThat(List.of(onOneCore, onManyCores, measured)).containsOnly(Files.readString(planned));
-        assertThat(RunSettings.fromJson(measured).values())
+        assertThat(List.of(onOneCore, onManyCores)).containsOnly(Files.readString(planned));
+        assertThat(RunSettings.fromJson(onOneCore).values())
                 .containsEntry("image.size", 256)
                 .containsEntry("steps", 800L + 500);
     }
@@ -51,7 +50,7 @@ class SameRunFileTest {
     }
 
     /** Starts a command in a JVM that sees this many cores, and kills it once it has written its run file. */
-    private String runFile(String results, int cores, Class<?> main, String... arguments) throws Exception {
+    private String runFile(String results, int cores, String... arguments) throws Exception {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:TieredStopAtLevel=1",
@@ -59,7 +58,7 @@ class SameRunFileTest {
                 "-XX:ActiveProcessorCount=" + cores,
                 "-cp",
                 System.getProperty("java.class.path"),
-                main.getName()));
+                Asyndgan.class.getName()));
         command.addAll(List.of(arguments));
         command.addAll(List.of("--data=data", "--accept=all"));
         Path log = folder.resolve("command.log");

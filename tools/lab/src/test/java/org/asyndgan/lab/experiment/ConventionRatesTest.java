@@ -1,7 +1,9 @@
 package org.asyndgan.lab.experiment;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.IntSummaryStatistics;
 import java.util.LinkedHashMap;
@@ -11,8 +13,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
-import org.asyndgan.cli.option.LabelOptions;
 import org.asyndgan.cli.plan.Preset;
 import org.asyndgan.cli.plan.RunPlanner;
 import org.asyndgan.imaging.dataset.CaseFiles;
@@ -25,35 +25,23 @@ import org.asyndgan.imaging.inspect.CaseFacts;
 import org.asyndgan.imaging.inspect.Conventions;
 import org.asyndgan.imaging.inspect.DataProfile;
 import org.asyndgan.imaging.inspect.DatasetSummary;
-import org.asyndgan.imaging.inspect.ProfileChecks;
 import org.asyndgan.imaging.inspect.SiteProfile;
 import org.asyndgan.imaging.volume.Plane;
-import org.asyndgan.segmentation.evaluation.TextTable;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
-/** {@code asyndgan conventions}: measures both error rates of the comparison of conventions. */
-@Command(
-        name = "conventions",
-        description = {
-            "Plants exchanged labels, wrong orientations and wrong spacings in real data, and counts how many are reported.",
-            "Each site in turn meets a run that was planned from the others, and runs that were planned despite its error. No network is trained."
-        },
-        footer = "  ./asyndgan conventions --data /data/hearts")
-public final class ConventionsCommand implements Runnable {
+/**
+ * Plants errors of convention in real data, and counts how many are reported. docs/experiments.md publishes these rates.
+ *
+ * <p>Each site in turn meets a run that was planned from the others, and one that was planned despite its error.
+ */
+@Tag("long")
+@EnabledIfSystemProperty(named = ConventionRatesTest.DATA, matches = ".+", disabledReason = "needs the real data sets")
+class ConventionRatesTest {
 
-    private static final List<String> CHECKS = List.of(
-            "sites stopped by inspect",
-            "sites stopped by the run",
-            "cases named, with every fourth faulty",
-            "true masks called unusual",
-            "the same if the run lacks their site",
-            "sites stopped by a run that was planned with them",
-            "correct sites stopped by that run (false alarms)",
-            "such runs of two sites that stop one");
+    static final String DATA = "org.asyndgan.data";
+
     private static final Set<WarningCode> OF_SITES = Set.of(
             WarningCode.SWAPPED_LABELS,
             WarningCode.SWAPPED_CHANNELS,
@@ -61,24 +49,43 @@ public final class ConventionsCommand implements Runnable {
             WarningCode.SPACING_UNITS);
     private static final int FOLDS = 4;
 
-    @Spec
-    private CommandSpec spec;
-
-    @Option(names = "--data", required = true, paramLabel = "DIR", description = "Folder with at least two sites.")
+    private final Map<Path, CaseFacts> facts = new HashMap<>();
+    private final Map<Check, Map<String, IntSummaryStatistics>> counts = new EnumMap<>(Check.class);
     private Path data;
 
-    @Mixin
-    private final LabelOptions labels = new LabelOptions();
+    @Test
+    void findsMostErrorsInOrgans() {
+        plantAll("heart_mr");
 
-    private final Map<Path, CaseFacts> facts = new HashMap<>();
-    private final Map<String, List<IntSummaryStatistics>> counts = new LinkedHashMap<>();
+        assertThat(rates(Check.SITE_STOPPED)).containsExactly("0/3", "9/9", "0/9", "18/18", "3/3", "3/3", "6/6");
+        assertThat(rates(Check.CASE_NAMED))
+                .containsExactly("0/95", "285/285", "0/285", "124/570", "58/95", "58/95", "173/190");
+        assertThat(rates(Check.ACCEPTED_SITE_STOPPED)).startsWith("0/3", "9/9").endsWith("3/3", "3/3", "3/6");
+        assertThat(rates(Check.CORRECT_SITE_STOPPED)).allMatch(rate -> rate.startsWith("0/"));
+        assertThat(rates(Check.MASK_UNUSUAL)).startsWith("2/95");
+        assertThat(rates(Check.MASK_UNUSUAL_WITHOUT_ITS_SITE)).startsWith("15/95");
+    }
 
-    @Override
-    public void run() {
-        DatasetFolder folder = DatasetFolder.open(data).with(labels.mapping());
-        if (folder.sites().size() < 2) {
-            throw new IllegalArgumentException("--data must have at least two sites");
-        }
+    @Test
+    void findsFewErrorsInLesions() {
+        plantAll("brats2018_4ch");
+
+        assertThat(rates(Check.SITE_STOPPED)).containsExactly("0/3", "6/9", "0/9", "5/18", "0/3", "0/3", "4/6");
+        assertThat(rates(Check.CASE_NAMED)).containsExactly("0/44", "11/132", "0/132", "0/264", "0/44", "0/44", "3/88");
+        assertThat(rates(Check.ACCEPTED_SITE_STOPPED)).startsWith("0/3", "4/9");
+        assertThat(rates(Check.CORRECT_SITE_STOPPED)).startsWith("0/6", "4/18");
+    }
+
+    /** One rate for each kind of error, in the order of {@link PlantedError#all}. */
+    private List<String> rates(Check check) {
+        return counts.get(check).values().stream()
+                .map(one -> one.getSum() + "/" + one.getCount())
+                .toList();
+    }
+
+    private void plantAll(String dataset) {
+        data = Path.of(System.getProperty(DATA), dataset);
+        DatasetFolder folder = DatasetFolder.open(data);
         DataProfile all = DatasetSummary.of(
                         folder,
                         (site, file, reader) -> facts.computeIfAbsent(
@@ -88,17 +95,6 @@ public final class ConventionsCommand implements Runnable {
                 PlantedError.all(all.classes().values(), all.grid().hasVolumes())) {
             folder.sites().forEach(site -> plant(error, site, all));
         }
-        List<List<String>> rows = new ArrayList<>();
-        counts.forEach((kind, checks) -> rows.add(
-                Stream.concat(Stream.of(kind), checks.stream().map(one -> one.getSum() + " of " + one.getCount()))
-                        .toList()));
-        spec.commandLine()
-                .getOut()
-                .println(new TextTable(
-                                Stream.concat(Stream.of("planted error"), CHECKS.stream())
-                                        .toList(),
-                                rows)
-                        .markdown());
     }
 
     private void plant(PlantedError error, SiteFolder site, DataProfile all) {
@@ -108,19 +104,18 @@ public final class ConventionsCommand implements Runnable {
         Conventions run = planned(sites);
         DataProfile faulty = summary(site, site.cases(), error).profile();
         sites.putAll(faulty.sites());
-        count(error, 0, stops(ProfileChecks.of(new DataProfile(sites)), site.name()));
-        count(error, 1, stops(run.compare(faulty), site.name()));
+        count(error, Check.SITE_STOPPED, stops(run.compare(faulty), site.name()));
         acceptInPlan(error, site.name(), sites);
         IntStream.range(0, FOLDS).forEach(fold -> plantInCases(error, site, fold));
         for (CaseFiles file : site.cases()) {
             CaseFacts mask = error.change().apply(facts.get(file.label()));
             count(
                     error,
-                    3,
+                    Check.MASK_UNUSUAL,
                     !ofAll.unusualOrgans(mask.classes(), mask.grid().slices()).isEmpty());
             count(
                     error,
-                    4,
+                    Check.MASK_UNUSUAL_WITHOUT_ITS_SITE,
                     !run.unusualOrgans(mask.classes(), mask.grid().slices()).isEmpty());
         }
     }
@@ -134,20 +129,17 @@ public final class ConventionsCommand implements Runnable {
     /** The centre has accepted the warning about the faulty site, so that its profile takes part in the plan. */
     private void acceptInPlan(PlantedError error, String faulty, Map<String, SiteProfile> sites) {
         List<Warning> warnings = planned(sites).compare(new DataProfile(sites));
-        count(error, 5, stops(warnings, faulty));
+        count(error, Check.ACCEPTED_SITE_STOPPED, stops(warnings, faulty));
         for (String other : sites.keySet()) {
             if (!other.equals(faulty)) {
-                count(error, 6, stops(warnings, other));
-                Map<String, SiteProfile> two = Map.of(faulty, sites.get(faulty), other, sites.get(other));
-                List<Warning> ofTwo = planned(two).compare(new DataProfile(two));
-                count(error, 7, stops(ofTwo, faulty) || stops(ofTwo, other));
+                count(error, Check.CORRECT_SITE_STOPPED, stops(warnings, other));
             }
         }
     }
 
     private void plantInCases(PlantedError error, SiteFolder site, int fold) {
         List<String> all =
-                site.cases().stream().map(ConventionsCommand::unit).distinct().toList();
+                site.cases().stream().map(ConventionRatesTest::unit).distinct().toList();
         List<String> planted = IntStream.range(0, all.size())
                 .filter(i -> i % FOLDS == fold)
                 .mapToObj(all::get)
@@ -163,8 +155,8 @@ public final class ConventionsCommand implements Runnable {
                 .filter(warning -> warning.code() == WarningCode.MIXED_CONVENTIONS)
                 .map(Warning::text)
                 .collect(Collectors.joining());
-        planted.forEach(
-                name -> count(error, 2, warnings.contains(" " + name + ",") || warnings.contains(" " + name + ".")));
+        planted.forEach(name -> count(
+                error, Check.CASE_NAMED, warnings.contains(" " + name + ",") || warnings.contains(" " + name + ".")));
     }
 
     /** A patient's pictures are compared together. */
@@ -186,11 +178,18 @@ public final class ConventionsCommand implements Runnable {
                                 || warning.text().contains("from site " + site + ":")));
     }
 
-    private void count(PlantedError error, int check, boolean isReported) {
-        counts.computeIfAbsent(error.kind(), first -> CHECKS.stream()
-                        .map(name -> new IntSummaryStatistics())
-                        .toList())
-                .get(check)
+    private void count(PlantedError error, Check check, boolean isReported) {
+        counts.computeIfAbsent(check, first -> new LinkedHashMap<>())
+                .computeIfAbsent(error.kind(), first -> new IntSummaryStatistics())
                 .accept(isReported ? 1 : 0);
+    }
+
+    private enum Check {
+        SITE_STOPPED,
+        CASE_NAMED,
+        MASK_UNUSUAL,
+        MASK_UNUSUAL_WITHOUT_ITS_SITE,
+        ACCEPTED_SITE_STOPPED,
+        CORRECT_SITE_STOPPED
     }
 }

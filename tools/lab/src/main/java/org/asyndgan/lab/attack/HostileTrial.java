@@ -1,23 +1,31 @@
-package org.asyndgan.lab.experiment;
+package org.asyndgan.lab.attack;
 
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import org.asyndgan.base.FloatTensor;
+import org.asyndgan.cli.dataset.SyntheticFolder;
 import org.asyndgan.cli.plan.LocalData;
+import org.asyndgan.cli.plan.RunFolder;
 import org.asyndgan.cli.progress.Screen;
+import org.asyndgan.cli.run.WorkerCommands;
 import org.asyndgan.discriminator.algorithm.round.RoundData;
 import org.asyndgan.imaging.dataset.SiteFolder;
-import org.asyndgan.lab.experiment.HostileRounds.Attack;
-import org.asyndgan.lab.experiment.HostileRounds.Outcome;
-import org.asyndgan.lab.experiment.HostileRounds.Site;
+import org.asyndgan.lab.attack.HostileRounds.Attack;
+import org.asyndgan.lab.attack.HostileRounds.Outcome;
+import org.asyndgan.lab.attack.HostileRounds.Site;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SiteId;
+import org.asyndgan.runtime.checkpoint.NetworkFile;
 import org.asyndgan.segmentation.algorithm.RoundResult;
 import org.asyndgan.segmentation.algorithm.SyntheticReference;
 import org.asyndgan.segmentation.evaluation.TextTable;
+import org.asyndgan.segmentation.worker.SegmentationTrainer;
+import org.asyndgan.unet.ModelFiles;
 import org.asyndgan.unet.SegmentationTraining;
 import org.asyndgan.unet.TestSet;
 import org.asyndgan.unet.TrainingSet;
@@ -36,10 +44,22 @@ record HostileTrial(
     private static final List<String> HEADER = List.of(
             "attack", "verdict", "Dice at all sites", "Dice at the honest ones", "updates left out", "of them honest");
 
-    /** Returns a row for each attack by the site with this index. */
-    TextTable table(int hostile, Screen screen) {
+    static HostileTrial of(FinishedRun finished) throws IOException {
+        RunFolder folder = finished.folder();
+        RunSettings run = folder.run();
+        Path trainer = folder.stateOf(WorkerCommands.SEGMENTER);
+        RoundResult result = RoundResult.read(trainer.resolve(SegmentationTrainer.ROUNDS_FILE));
+        FloatTensor synthetic =
+                SegmentationTraining.weightsIn(NetworkFile.read(trainer.resolve(ModelFiles.NETWORK)), run);
+        var reference =
+                new SyntheticReference(run, SyntheticFolder.of(folder.path()).samples());
+        return new HostileTrial(run, finished.data(), synthetic, reference, result);
+    }
+
+    /** Returns a row for each attack by this site. */
+    TextTable table(SiteFolder hostile, Screen screen) {
         List<SiteFolder> folders = new ArrayList<>(data.sites());
-        Collections.rotate(folders, -hostile);
+        Collections.rotate(folders, -folders.indexOf(hostile));
         List<Site> sites = folders.stream()
                 .limit(SITES)
                 .map(site -> new Site(
@@ -51,9 +71,8 @@ record HostileTrial(
         List<List<String>> rows = new ArrayList<>();
         for (Attack attack : Attack.values()) {
             try (var rounds = new HostileRounds(run, sites, attack)) {
-                Outcome outcome = rounds.conduct(synthetic, reference);
+                Outcome outcome = rounds.conduct(synthetic, reference, screen::note);
                 List<String> row = row(sites, attack, outcome);
-                outcome.warnings().forEach(screen::note);
                 screen.note(String.join(", ", row));
                 rows.add(row);
             }
@@ -62,20 +81,16 @@ record HostileTrial(
     }
 
     private List<String> row(List<Site> sites, Attack attack, Outcome outcome) {
-        List<String> leftOut = outcome.warnings().stream()
-                .filter(warning -> warning.contains("left out"))
-                .toList();
-        long honest = leftOut.stream()
-                .filter(warning -> attack == Attack.NONE
-                        || !warning.contains("site " + sites.get(0).id() + " "))
-                .count();
+        int leftOut = outcome.rejected().stream().mapToInt(Integer::intValue).sum();
+        int honest =
+                attack == Attack.NONE ? leftOut : leftOut - outcome.rejected().get(0);
         return List.of(
                 attack.name().toLowerCase(Locale.ROOT).replace('_', ' '),
                 outcome.verdict().name().toLowerCase(Locale.ROOT),
                 dice(outcome.model().weights(), sites),
                 dice(outcome.model().weights(), sites.subList(1, sites.size())),
-                Integer.toString(leftOut.size()),
-                Long.toString(honest));
+                Integer.toString(leftOut),
+                Integer.toString(honest));
     }
 
     private String dice(FloatTensor weights, List<Site> sites) {

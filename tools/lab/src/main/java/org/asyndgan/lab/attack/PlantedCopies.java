@@ -1,4 +1,4 @@
-package org.asyndgan.lab.experiment;
+package org.asyndgan.lab.attack;
 
 import java.util.List;
 import java.util.SplittableRandom;
@@ -7,21 +7,29 @@ import org.asyndgan.base.FloatTensor;
 import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
 import org.asyndgan.imaging.image.Warp;
 
-/** The copies that the copy check is tried with. */
-final class PlantedCopies {
+/**
+ * The copies that a site's copy check is tried with.
+ *
+ * @param sources the masks whose images are not nearly empty, in random order
+ */
+record PlantedCopies(SharedMasks site, List<String> sources) {
 
     static final int COUNT = 100;
 
     /** The copy check skips an image with a smaller fraction of pixels outside its background. */
     private static final double MIN_CONTENT = 0.04;
 
-    private PlantedCopies() {}
+    static PlantedCopies of(SharedMasks site) {
+        return new PlantedCopies(
+                site,
+                site.ids().stream()
+                        .filter(id -> hasContent(site.draftSample(id).image()))
+                        .toList());
+    }
 
-    /** Returns the masks whose images are not nearly empty, in random order. */
-    static List<String> sources(SharedMasks site) {
-        return site.ids().stream()
-                .filter(id -> hasContent(site.draftSample(id).image()))
-                .toList();
+    /** The mask of the image from which the copy with this number is made. */
+    String source(int copy) {
+        return sources.get(copy % sources.size());
     }
 
     private static boolean hasContent(FloatTensor image) {

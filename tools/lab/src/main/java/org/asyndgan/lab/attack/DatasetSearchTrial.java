@@ -1,8 +1,9 @@
-package org.asyndgan.lab.experiment;
+package org.asyndgan.lab.attack;
 
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.asyndgan.base.EvenlySpaced;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.discriminator.algorithm.copycheck.CopyFinder;
@@ -20,22 +21,28 @@ import org.asyndgan.protocol.RunSettings;
  */
 record DatasetSearchTrial(int strangers, long falseAlarms, long copiesFound) {
 
-    static DatasetSearchTrial of(RunSettings run, SharedMasks site, List<SharedMasks> others, int strangersPerSite) {
+    static DatasetSearchTrial of(
+            RunSettings run, PlantedCopies planted, List<SharedMasks> others, int strangersPerSite) {
+        SharedMasks site = planted.site();
         CopyFinder finder = CopyFinder.forDataset(run, site);
         List<Boolean> alarms = others.stream()
                 .flatMap(other -> EvenlySpaced.of(other.ids(), strangersPerSite).stream()
                         .map(id -> isCopy(finder, other.clearedSample(id).image())))
                 .toList();
-        List<String> sources = PlantedCopies.sources(site);
         var random = new SplittableRandom(run.seed());
         long found = IntStream.range(0, PlantedCopies.COUNT)
-                .mapToObj(
-                        i -> site.clearedSample(sources.get(i % sources.size())).image())
+                .mapToObj(i -> site.clearedSample(planted.source(i)).image())
                 .map(image -> PlantedCopies.disguised(Dihedral.LEFT_RIGHT.of(image), random))
                 .filter(copy -> isCopy(finder, copy))
                 .count();
         return new DatasetSearchTrial(
                 alarms.size(), alarms.stream().filter(alarm -> alarm).count(), found);
+    }
+
+    List<String> row() {
+        return Stream.of("data set", strangers, falseAlarms, copiesFound, "", "", "")
+                .map(Object::toString)
+                .toList();
     }
 
     private static boolean isCopy(CopyFinder finder, FloatTensor image) {

@@ -1,9 +1,11 @@
-package org.asyndgan.lab.experiment;
+package org.asyndgan.lab.attack;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.discriminator.algorithm.copycheck.CopyCheck;
 import org.asyndgan.discriminator.algorithm.copycheck.CopyCheck.ComparedBatch;
@@ -15,6 +17,7 @@ import org.asyndgan.protocol.MaskUse;
 import org.asyndgan.protocol.NoiseLevel;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SyntheticBatch;
+import org.asyndgan.segmentation.evaluation.TextTable;
 
 /**
  * Measures both error rates of one site's {@link CopyCheck} in one stage of a run.
@@ -25,7 +28,15 @@ import org.asyndgan.protocol.SyntheticBatch;
  */
 final class CopyCheckTrial {
 
-    static final int RUNS = 100;
+    private static final int RUNS = 100;
+    private static final List<String> HEADER = List.of(
+            "stage",
+            "strangers' images",
+            "taken for copies",
+            "single copies found, of 100",
+            "closest stranger (threshold)",
+            "honest runs paused, of 100",
+            "runs with 50 % copies paused, of 100");
 
     private final RunSettings run;
     private final SharedMasks site;
@@ -36,15 +47,15 @@ final class CopyCheckTrial {
     private final List<ComparedBatch> strangers = new ArrayList<>();
     private final List<ComparedBatch> copies = new ArrayList<>();
 
-    CopyCheckTrial(
+    private CopyCheckTrial(
             RunSettings run,
-            SharedMasks site,
+            PlantedCopies planted,
             CopyCheck check,
             List<SharedMasks> others,
             int strangersPerSite,
             boolean isDraft) {
         this.run = run;
-        this.site = site;
+        this.site = planted.site();
         this.ids = site.ids();
         this.check = check;
         this.isDraft = isDraft;
@@ -57,35 +68,51 @@ final class CopyCheckTrial {
                 strangers.add(compare(use, image(other, theirs.get(i % theirs.size()), use)));
             }
         }
-        List<String> sources = PlantedCopies.sources(site);
         for (int i = 0; i < PlantedCopies.COUNT; i++) {
-            MaskUse source = use(sources.get(i % sources.size()));
+            MaskUse source = use(planted.source(i));
             var claimed = new MaskUse(randomMask(), 0, source.top(), source.left());
             copies.add(compare(claimed, PlantedCopies.disguised(image(site, source.mask(), source), random)));
         }
     }
 
-    int strangers() {
-        return strangers.size();
+    /** Returns a row for each stage, and one for the {@link DatasetSearchTrial}; none if the site has nothing to copy. */
+    static TextTable table(RunSettings run, PlantedCopies planted, List<SharedMasks> others, int strangersPerSite) {
+        if (planted.sources().isEmpty()) {
+            return new TextTable(HEADER, List.of());
+        }
+        CopyCheck check =
+                CopyCheck.of(CopyCheck.Mode.PAUSE, run, planted.site()).orElseThrow();
+        return new TextTable(
+                HEADER,
+                List.of(
+                        new CopyCheckTrial(run, planted, check, others, strangersPerSite, /* isDraft= */ true).row(),
+                        new CopyCheckTrial(run, planted, check, others, strangersPerSite, /* isDraft= */ false).row(),
+                        DatasetSearchTrial.of(run, planted, others, strangersPerSite)
+                                .row()));
+    }
+
+    private List<String> row() {
+        return Stream.of(
+                        isDraft ? "draft" : "refiner",
+                        strangers.size(),
+                        singleAlarms(strangers),
+                        singleAlarms(copies),
+                        closestStranger(),
+                        pausedRuns(0),
+                        pausedRuns(0.5))
+                .map(Object::toString)
+                .toList();
     }
 
     /** The highest correlation that a stranger reaches, with its threshold. */
-    CopyCheck.Summary closestStranger() {
+    private String closestStranger() {
         CopyCheck fresh = check.restarted();
         strangers.forEach(fresh::judge);
-        return fresh.summary();
+        CopyCheck.Summary summary = fresh.summary();
+        return String.format(Locale.ROOT, "%.2f (%.2f)", summary.closest(), summary.threshold());
     }
 
-    /** How many strangers raise an alarm on their own. */
-    long falseAlarms() {
-        return singleAlarms(strangers);
-    }
-
-    /** How many of the {@link PlantedCopies#COUNT} copies do. */
-    long singleCopiesFound() {
-        return singleAlarms(copies);
-    }
-
+    /** How many of the images raise an alarm on their own. */
     private long singleAlarms(List<ComparedBatch> images) {
         return images.stream()
                 .filter(image -> check.restarted().judge(image).isPresent())
@@ -93,7 +120,7 @@ final class CopyCheckTrial {
     }
 
     /** How many of {@link #RUNS} pause if this share of the images are copies, and the site gets all batches of the stage. */
-    long pausedRuns(double shareOfCopies) {
+    private long pausedRuns(double shareOfCopies) {
         return IntStream.range(0, RUNS).filter(i -> pauses(shareOfCopies)).count();
     }
 

@@ -8,18 +8,23 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongConsumer;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.asyndgan.base.LazyList;
 import org.asyndgan.cli.run.InProcessRun;
 import org.asyndgan.discriminator.algorithm.LocalSite;
 import org.asyndgan.generator.algorithm.folding.CentralGenerator;
 import org.asyndgan.generator.algorithm.folding.GeneratorObserver;
 import org.asyndgan.imaging.dataset.DatasetFolder;
 import org.asyndgan.imaging.dataset.SiteDataset;
+import org.asyndgan.imaging.dataset.SiteFolder;
+import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.inspect.DatasetSummary;
 import org.asyndgan.nn.backend.Engine;
 import org.asyndgan.protocol.FoldRecord;
@@ -29,7 +34,9 @@ import org.asyndgan.protocol.SiteReport;
 import org.asyndgan.segmentation.evaluation.Comparison;
 import org.asyndgan.segmentation.evaluation.ExperimentSettings;
 import org.asyndgan.segmentation.evaluation.ResultFolder;
+import org.asyndgan.unet.SegmentationData;
 import org.asyndgan.unet.TrainingSet;
+import org.asyndgan.unet.TrainingSet.Kind;
 import org.asyndgan.unet.UNetScore;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -37,12 +44,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("long")
-class ExperimentTest {
+class ComparisonTest {
 
     @TempDir
     private Path folder;
 
-    private final RecordingObserver observer = new RecordingObserver();
     private RunSettings run = RunSettings.fromJson(
             """
             {"mode": "SYNC", "steps": 2, "image": {"size": 16},
@@ -59,8 +65,8 @@ class ExperimentTest {
     }
 
     @Test
-    void trainsOnEverySetOnceAndShowsThemAll() throws IOException {
-        List<UNetScore> scores = run("a", "all");
+    void trainsOnEverySet() throws IOException {
+        List<UNetScore> scores = run("a");
 
         // 4 of each site's 5 cases train.
         assertThat(scores)
@@ -74,10 +80,6 @@ class ExperimentTest {
                         tuple("both-east", 36),
                         tuple("both-west", 36));
         assertThat(scores).allSatisfy(score -> assertThat(score.dice()).isBetween(0.0, 1.0));
-        assertThat(observer.stages()).hasSize(7 + 1).doesNotHaveDuplicates();
-        assertThat(folder.resolve("a/report.html")).content().contains("site west, both", "</html>");
-
-        assertThat(folder.resolve("a/sheets/asyndgan-seed1.png")).isNotEmptyFile();
     }
 
     @Test
@@ -105,15 +107,13 @@ class ExperimentTest {
     }
 
     @Test
-    void skipsFinishedGansAndUNets() throws IOException {
+    void skipsFinishedUNets() throws IOException {
         run("a", "fedavg", "synthetic");
-        observer.stages().clear();
         Path score = folder.resolve("a/unets/fedavg-seed1.json");
         var scoredAt = Files.getLastModifiedTime(score);
 
         run("a", "fedavg", "both-west");
 
-        assertThat(observer.stages()).containsExactly("U-Net on fedavg", "U-Net on both-west");
         assertThat(Files.getLastModifiedTime(score)).isEqualTo(scoredAt);
     }
 
@@ -147,13 +147,8 @@ class ExperimentTest {
     }
 
     @Test
-    void baselinesTrainedAtOnceAfterAnInterruptionAreThoseOfAnExperiment() {
-        Comparison comparison = Comparison.ofBaselines(
-                run,
-                data(),
-                DatasetSummary.of(data()),
-                site -> SiteDataset.load(site, run.classTable(), run.dataset()),
-                folder.resolve("b"));
+    void baselinesTrainedAtOnceAfterAnInterruptionAreThoseTrainedInTurn() {
+        Comparison comparison = comparison("b");
         List<TrainingSet> baselines = TrainingSet.baselines(List.of("east", "west"));
         LongConsumer stop = step -> {
             throw new CancellationException();
@@ -166,7 +161,7 @@ class ExperimentTest {
                 .toList();
         List<UNetScore> scores = running.stream().map(CompletableFuture::join).toList();
 
-        assertThat(scores).isEqualTo(run("a", "real-all", "own-sites"));
+        assertThat(scores).isEqualTo(run("a", "real-all", "own-east", "own-west"));
         assertThat(comparison.score(baselines.get(0), List.of(), stop)).isEqualTo(scores.get(0));
     }
 
@@ -182,7 +177,7 @@ class ExperimentTest {
 
     @Test
     void saysWhatCannotBeReadOrWritten() {
-        Path file = results("a").writeText("pairs/asyndgan-seed1.json", "[{");
+        Path file = results("a").writeText("unets/synthetic-seed1.json", "[{");
 
         assertThatThrownBy(() -> run("a", "synthetic"))
                 .hasMessageStartingWith("File " + file + " cannot be read: ")
@@ -198,41 +193,88 @@ class ExperimentTest {
                 folder.resolve("data/manifest.csv"),
                 "file,site,patient,split\n00.png,east,p1,train\n01.png,east,p1,test\n00.png,west,p2,train\n");
 
-        assertThatThrownBy(() -> run("a", "all")).hasMessageContainingAll("site east, 1 patient", "ADG-620");
+        assertThatThrownBy(() -> data().sites().forEach(Comparison::requireDisjointPatients))
+                .hasMessageContainingAll("site east, 1 patient", "ADG-620");
     }
 
     @Test
     void aSiteSelectsItsWeightsWithoutTheValidationImagesOfOthers() throws IOException {
         String manifest = "file,site,split\n00.png,east,train\n01.png,east,test\n02.png,west,train\n";
         Files.writeString(folder.resolve("data/manifest.csv"), manifest + "03.png,west,validation\n");
-        Comparison comparison = Comparison.ofBaselines(
-                run,
-                data(),
-                DatasetSummary.of(data()),
-                site -> SiteDataset.load(site, run.classTable(), run.dataset()),
-                folder.resolve("a"));
+        Comparison comparison = comparison("a");
 
-        assertThat(TrainingSet.all(List.of("east", "west")))
+        assertThat(allSets())
                 .filteredOn(set -> comparison.validation(set).isEmpty())
                 .extracting(TrainingSet::name)
                 .containsExactly("own-east", "both-east");
     }
 
     @Test
-    void refusesAUNetThatIsTooLargeBeforeItsGanIsTrained() {
+    void refusesAUNetThatIsTooLarge() {
         // The lowest level has convolutions of 9 · 4096² weights, 0.6 GB each, and the heap holds five of each.
         run = run.with(Map.of("segmentation.width", 256, "segmentation.depth", 4, "image.size", 32));
 
         assertThatThrownBy(() -> run("a", "synthetic"))
                 .hasMessageStartingWith("Networks and images need ")
                 .hasMessageEndingWith("(ADG-610)");
-        assertThat(observer.stages()).isEmpty();
     }
 
+    @Test
+    void refusesResultsOfOtherFilesOrAnEarlierMethod() throws IOException {
+        Map<String, String> earlier = described();
+        earlier.remove("u-net-method");
+        results("a").requireSettings(earlier);
+        Path labels = folder.resolve("data/west/labels");
+        Path swapped = Files.move(labels.resolve("00.png"), folder.resolve("swapped.png"));
+        Files.move(labels.resolve("01.png"), labels.resolve("00.png"));
+        Files.move(swapped, labels.resolve("01.png"));
+
+        assertThatThrownBy(() -> results("a").requireSettings(described()))
+                .hasMessageContainingAll("site west was", "u-net-method was not set", "ADG-623")
+                .hasMessageNotContaining("site east was");
+    }
+
+    @Test
+    void keepsASiteNamedAllApartFromAllSites() throws IOException {
+        Files.move(folder.resolve("data/west"), folder.resolve("data/all"));
+
+        run("a", "own-all", "real-all");
+
+        assertThat(folder.resolve("a/unets/own-all-seed1.json")).isNotEmptyFile();
+        assertThat(folder.resolve("a/unets/real-all-seed1.json")).isNotEmptyFile();
+    }
+
+    /** Scores the sets with these names, or else all. */
     private List<UNetScore> run(String out, String... sets) {
-        var settings = new ExperimentSettings(run, data(), DatasetSummary.of(data()));
-        return new Experiment(settings, results(out))
-                .run(TrainingSet.named(List.of(sets), TrainingSet.all(settings.sites())), observer);
+        Comparison comparison = comparison(out);
+        // Real images stand in for a generator's.
+        SiteDataset last = SiteDataset.load(
+                data().trainingSites().get(data().trainingSites().size() - 1), run.classTable(), run.dataset());
+        List<TrainingSample> synthetic = LazyList.concat(Collections.nCopies(8, SegmentationData.windows(run, last)));
+        return allSets().stream()
+                .filter(set -> sets.length == 0 || List.of(sets).contains(set.name()))
+                .map(set -> comparison.score(set, set.usesSynthetic() ? synthetic : List.of(), step -> {}))
+                .toList();
+    }
+
+    private List<TrainingSet> allSets() {
+        List<String> sites = data().sites().stream().map(SiteFolder::name).toList();
+        return Stream.of(Kind.REAL_ALL, Kind.OWN, Kind.FEDAVG, Kind.ASYNDGAN, Kind.BOTH)
+                .flatMap(kind -> TrainingSet.of(kind, sites).stream())
+                .toList();
+    }
+
+    private Comparison comparison(String out) {
+        return Comparison.ofBaselines(
+                run,
+                data(),
+                DatasetSummary.of(data()),
+                site -> SiteDataset.load(site, run.classTable(), run.dataset()),
+                folder.resolve(out));
+    }
+
+    private Map<String, String> described() {
+        return new ExperimentSettings(run, data(), DatasetSummary.of(data())).describe();
     }
 
     private DatasetFolder data() {

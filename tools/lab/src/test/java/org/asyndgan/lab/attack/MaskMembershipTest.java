@@ -1,4 +1,4 @@
-package org.asyndgan.cli.attack;
+package org.asyndgan.lab.attack;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,12 +8,13 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.asyndgan.base.Seed;
-import org.asyndgan.cli.attack.MaskMembership.Candidate;
+import org.asyndgan.cli.attack.Attack;
 import org.asyndgan.generator.algorithm.shape.MaskModel;
 import org.asyndgan.imaging.image.CaseMask;
 import org.asyndgan.imaging.image.ClassLayout;
 import org.asyndgan.imaging.image.Dihedral;
 import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.lab.attack.MaskMembership.Candidate;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 

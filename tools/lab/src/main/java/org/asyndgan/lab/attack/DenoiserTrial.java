@@ -1,4 +1,4 @@
-package org.asyndgan.lab.experiment;
+package org.asyndgan.lab.attack;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,6 +19,7 @@ import org.asyndgan.base.PatientMinimum;
 import org.asyndgan.cli.attack.DenoiserAttacks;
 import org.asyndgan.cli.attack.DenoiserReconstruction;
 import org.asyndgan.cli.attack.Reconstruction;
+import org.asyndgan.cli.progress.Screen;
 import org.asyndgan.discriminator.algorithm.LocalSite;
 import org.asyndgan.discriminator.algorithm.copycheck.CopyFinder;
 import org.asyndgan.discriminator.algorithm.denoiser.DenoiserGuard;
@@ -38,6 +39,7 @@ import org.asyndgan.imaging.image.Warp;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SiteId;
 import org.asyndgan.runtime.page.Drawing;
+import org.asyndgan.segmentation.evaluation.TextTable;
 
 /**
  * Attacks the denoisers of two small sites that are made from one site's pictures, with a weakness that a guard must cover.
@@ -47,10 +49,12 @@ import org.asyndgan.runtime.page.Drawing;
  */
 final class DenoiserTrial {
 
-    static final String HEADER =
-            """
-| case | patients counted | verdicts (kept step) | largest gap of any attack | means of four that the copy check finds |
-| --- | --- | --- | --- | --- |""";
+    private static final List<String> HEADER = List.of(
+            "case",
+            "patients counted",
+            "verdicts (kept step)",
+            "largest gap of any attack",
+            "means of four that the copy check finds");
 
     private static final int PATIENTS = 10;
     private static final int FRAMES = 12;
@@ -65,10 +69,10 @@ final class DenoiserTrial {
     private final Weakness weakness;
     private final SplittableRandom random;
 
-    DenoiserTrial(RunSettings standard, SiteDataset source, Weakness weakness) {
+    private DenoiserTrial(RunSettings standard, SiteDataset source, Weakness weakness) {
         if (standard.dataset().hasVolumes() || Set.copyOf(source.patients()).size() < 2 * PATIENTS) {
-            throw new IllegalArgumentException("The attacks on one site need the pictures of " + 2 * PATIENTS
-                    + " training patients with ids; pass another site, or the folder of all sites for the copy check");
+            throw new IllegalArgumentException("The attacks on the guard need the pictures of " + 2 * PATIENTS
+                    + " training patients with ids; choose another site");
         }
         this.run = switch (weakness) {
             case RARE_CLASS -> withRareClasses(standard);
@@ -91,8 +95,19 @@ final class DenoiserTrial {
                 "draft.siteSteps", run.denoiserSteps()));
     }
 
-    /** Returns a row for {@link #HEADER}. A denoiser is attacked whatever its verdict. */
-    String row() throws IOException {
+    /** Returns a row for each weakness. */
+    static TextTable table(RunSettings run, SiteDataset source, Screen screen) throws IOException {
+        List<List<String>> rows = new ArrayList<>();
+        for (Weakness weakness : Weakness.values()) {
+            List<String> row = new DenoiserTrial(run, source, weakness).row();
+            screen.note(String.join("; ", row));
+            rows.add(row);
+        }
+        return new TextTable(HEADER, rows);
+    }
+
+    /** A denoiser is attacked whatever its verdict. */
+    private List<String> row() throws IOException {
         List<DenoiserPlan> plans = List.of(plan(0), plan(1));
         var patients = new StringJoiner(", ");
         var verdicts = new StringJoiner(", ");
@@ -119,14 +134,12 @@ final class DenoiserTrial {
                 .max(Comparator.comparingDouble(Reconstruction::gap))
                 .map(best -> best.difference() + " (" + best.name() + ")")
                 .orElse("no answer");
-        return "| %s | %s | %s | %s | %d of %d |"
-                .formatted(
-                        weakness,
-                        patients,
-                        verdicts,
-                        gap,
-                        found,
-                        pooled.averagedMembers().size());
+        return List.of(
+                weakness.name(),
+                patients.toString(),
+                verdicts.toString(),
+                gap,
+                found + " of " + pooled.averagedMembers().size());
     }
 
     private DenoiserPlan plan(int firstPatient) throws IOException {

@@ -1,13 +1,13 @@
-package org.asyndgan.lab.experiment;
+package org.asyndgan.lab.attack;
 
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.Seed;
 import org.asyndgan.discriminator.algorithm.round.RoundData;
@@ -42,14 +42,16 @@ final class HostileRounds implements TrainerRoundLog, AutoCloseable {
     }
 
     /** Conducts all rounds from the weights [P] of the synthetic U-Net. */
-    Outcome conduct(FloatTensor synthetic, SyntheticReference reference) {
-        List<String> warnings = new ArrayList<>();
-        var coordinator = new RoundCoordinator(run, this, Duration.ofHours(1), () -> 0, warnings::add);
+    Outcome conduct(FloatTensor synthetic, SyntheticReference reference, Consumer<String> warnings) {
+        var coordinator = new RoundCoordinator(run, this, Duration.ofHours(1), () -> 0, warnings);
         coordinator.start(synthetic, 0, reference);
         while (!coordinator.isDone()) {
             coordinator.pollOnce();
         }
-        return new Outcome(coordinator.result().validation().verdict(), coordinator.network(), warnings);
+        List<Integer> rejected = sites.stream()
+                .map(site -> coordinator.rejectedUpdates(site.id()))
+                .toList();
+        return new Outcome(coordinator.result().validation().verdict(), coordinator.network(), rejected);
     }
 
     @Override
@@ -97,7 +99,7 @@ final class HostileRounds implements TrainerRoundLog, AutoCloseable {
     }
 
     private static SiteScore opposite(Optional<SiteScore> truth) {
-        boolean isPoor = new DatasetValidation(truth.stream().toList(), 1).verdict() == DatasetValidation.Verdict.POOR;
+        boolean isPoor = new DatasetValidation(truth.stream().toList(), 1).isPoor();
         return new SiteScore(isPoor ? 1 : 0, isPoor ? 0 : 1, /* optimistic= */ false, List.of());
     }
 
@@ -158,5 +160,6 @@ final class HostileRounds implements TrainerRoundLog, AutoCloseable {
     /** A site, with the score that it gave the synthetic U-Net in the real run. */
     record Site(SiteId id, RoundData data, Optional<SiteScore> score) {}
 
-    record Outcome(DatasetValidation.Verdict verdict, RoundNetwork model, List<String> warnings) {}
+    /** The result of the rounds, with the number of rejected updates of each site in their order. */
+    record Outcome(DatasetValidation.Verdict verdict, RoundNetwork model, List<Integer> rejected) {}
 }

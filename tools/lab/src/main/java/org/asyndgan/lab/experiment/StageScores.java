@@ -1,0 +1,120 @@
+package org.asyndgan.lab.experiment;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.DoubleStream;
+import java.util.stream.Stream;
+import org.apache.commons.math3.util.MathArrays;
+import org.asyndgan.base.EvenlySpaced;
+import org.asyndgan.base.LazyList;
+import org.asyndgan.base.Progress;
+import org.asyndgan.cli.plan.LocalData;
+import org.asyndgan.cli.plan.RunFolder;
+import org.asyndgan.cli.progress.Screen;
+import org.asyndgan.cli.report.ContactSheet;
+import org.asyndgan.generator.algorithm.dataset.GeneratorFile;
+import org.asyndgan.imaging.dataset.SiteFolder;
+import org.asyndgan.imaging.dataset.Split;
+import org.asyndgan.imaging.dataset.TrainingSample;
+import org.asyndgan.lab.experiment.StageImages.Stage;
+import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.segmentation.evaluation.ResultFolder;
+import org.asyndgan.segmentation.evaluation.TextTable;
+import org.asyndgan.unet.SegmentationTraining;
+import org.asyndgan.unet.TestSet;
+import org.asyndgan.unet.TrainingSet;
+
+/**
+ * Finds the stage at which a run's images lose their value, by training U-Nets on the images of each.
+ *
+ * <p>A U-Net that is much better on fresh images of its stage than on real patients has found a shortcut.
+ *
+ * @param run the run's settings, of which the size of the data set may be changed
+ * @param seeds the number of U-Nets per stage, which share its images. The first has the run's seed
+ */
+record StageScores(RunFolder folder, LocalData data, RunSettings run, int seeds) {
+
+    private static final List<String> HEADER =
+            List.of("stage", "seed", "Dice on test patients", "on training patients", "on fresh images, pooled");
+
+    /** One in this many cases of a stage is held out. */
+    private static final int CASES_PER_FRESH_CASE = 10;
+
+    private static final int MAX_FRESH_IMAGES = 200;
+    private static final int MAX_SCORED_CASES_PER_SITE = 80;
+    private static final int SHEET_ROWS = 5;
+
+    /** Scores these stages, and writes a contact sheet of each into the run's folder. */
+    TextTable table(List<Stage> stages, Screen screen) {
+        GeneratorFile generator = GeneratorFile.read(RunFolder.findResult(folder.path(), GeneratorFile.NAME));
+        var images = new StageImages(folder, data, generator, run, generator.sites());
+        List<List<String>> rows = new ArrayList<>();
+        for (Stage stage : stages) {
+            screen.stage("Stage " + stage);
+            List<List<TrainingSample>> cases = images.of(stage);
+            List<TrainingSample> shown = EvenlySpaced.of(LazyList.concat(cases), MAX_FRESH_IMAGES);
+            new ResultFolder(folder.path())
+                    .write(
+                            "stages/" + stage + ".png",
+                            file -> ContactSheet.write(file, List.of(shown), SHEET_ROWS, run));
+            rows.addAll(rows(stage, cases, screen));
+        }
+        return new TextTable(HEADER, rows);
+    }
+
+    private List<List<String>> rows(Stage stage, List<List<TrainingSample>> cases, Screen screen) {
+        List<List<String>> rows = new ArrayList<>();
+        List<double[]> scores = new ArrayList<>();
+        for (int i = 0; i < seeds; i++) {
+            long seed = run.seed() + i;
+            scores.add(dice(cases, seed));
+            rows.add(row(stage, Long.toString(seed), scores.get(i)));
+            screen.note(String.join(", ", rows.get(i)));
+        }
+        if (seeds > 1) {
+            double[] sums = scores.stream().reduce(MathArrays::ebeAdd).orElseThrow();
+            rows.add(row(stage, "mean", MathArrays.scale(1.0 / seeds, sums)));
+        }
+        return rows;
+    }
+
+    private static List<String> row(Stage stage, String seed, double[] dice) {
+        return Stream.concat(
+                        Stream.of(stage.name(), seed),
+                        DoubleStream.of(dice).mapToObj(value -> TextTable.decimal(value, 3)))
+                .toList();
+    }
+
+    /** Trains one U-Net, and returns its scores in the order of the header. */
+    private double[] dice(List<List<TrainingSample>> cases, long seed) {
+        List<List<TrainingSample>> training = new ArrayList<>();
+        List<List<TrainingSample>> fresh = new ArrayList<>();
+        for (int i = 0; i < cases.size(); i++) {
+            (i % CASES_PER_FRESH_CASE == 0 ? fresh : training).add(cases.get(i));
+        }
+        try (var uNet = new SegmentationTraining(run.with("seed", seed), List.of())) {
+            uNet.learnFrom(LazyList.concat(training));
+            while (!uNet.isFinished()) {
+                uNet.step();
+                Progress.report("steps", uNet.steps(), run.segmentation().steps());
+            }
+            List<SiteFolder> trainingPatients = data.sites().stream()
+                    .map(StageScores::testingOnTrainingCases)
+                    .toList();
+            return new double[] {
+                uNet.score(TrainingSet.ASYNDGAN, new TestSet(run, data.folder().sites()))
+                        .dice(),
+                uNet.score(TrainingSet.ASYNDGAN, new TestSet(run, trainingPatients))
+                        .dice(),
+                uNet.diceOf(EvenlySpaced.of(LazyList.concat(fresh), MAX_FRESH_IMAGES))
+            };
+        }
+    }
+
+    /** A U-Net from generated images has not seen these either, and choosing by them leaves the test patients alone. */
+    private static SiteFolder testingOnTrainingCases(SiteFolder site) {
+        return site.withCases(EvenlySpaced.of(site.cases(Split.TRAIN), MAX_SCORED_CASES_PER_SITE).stream()
+                .map(files -> files.with(Split.TEST))
+                .toList());
+    }
+}

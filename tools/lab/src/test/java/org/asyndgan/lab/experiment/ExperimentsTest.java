@@ -1,0 +1,72 @@
+package org.asyndgan.lab.experiment;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ExperimentsTest {
+
+    @TempDir
+    Path folder;
+
+    @Test
+    void refusesRunsThatItHasNotStarted() throws IOException {
+        Files.writeString(Files.createDirectories(folder.resolve("demo")).resolve("report.html"), "");
+
+        assertThat(Lab.run(1, "quality", "--data=DATA", "--run=demo", "--runs=" + folder))
+                .contains("ADG-702", "--runs", "this build");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "quality --seeds=2, need --stages",
+        "quality --stages=DRAFT --data=DATA, leave out --data",
+        "attack --on=masks, either --run or --data",
+        "attack --on=weights --run=r --image-size=32, has its own --image-size"
+    })
+    void rejectsOptionsThatDoNotFitTogether(String line, String message) {
+        assertThat(Lab.run(1, line.split(" ", -1))).contains(message);
+    }
+
+    @Test
+    @Tag("long")
+    void gaussiansNeedsASeed() {
+        assertThat(Lab.run(1, "gaussians", "--seeds=0", "--out=" + folder)).contains("--seeds 0 must be 1 or more");
+    }
+
+    @Test
+    void gaussiansRejectsAnUnwritableFolder() throws IOException {
+        Path file = Files.writeString(folder.resolve("file"), "in the way");
+
+        assertThat(Lab.run(1, "gaussians", "--steps=1", "--out=" + file.resolve("out")))
+                .contains("gaussians.json cannot be written: Not a directory", "ADG-624");
+    }
+
+    @Test
+    void theHelpFitsFortyLines() {
+        assertThat(Experiments.commandLine().getSubcommands().values())
+                .allMatch(command -> command.getUsageMessage().lines().count() <= 40);
+    }
+
+    @Test
+    void resumesOnlyWithTheBuildThatStartedTheRuns() throws IOException {
+        Path jar = Files.writeString(folder.resolve("nn.jar"), "one version");
+        Path runs = folder.resolve("runs");
+        BuildStamp.of(List.of(jar)).claim(runs);
+        Files.createDirectory(runs.resolve("demo"));
+
+        BuildStamp.of(List.of(Files.copy(jar, folder.resolve("moved.jar")))).claim(runs);
+
+        Files.writeString(jar, "the next version");
+        assertThatThrownBy(() -> BuildStamp.of(List.of(jar)).claim(runs)).hasMessageContaining("ADG-702");
+    }
+}

@@ -1,0 +1,135 @@
+package org.asyndgan.lab.experiment;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.stream.Stream;
+import org.asyndgan.base.LazyList;
+import org.asyndgan.cli.Asyndgan;
+import org.asyndgan.cli.dataset.SyntheticFolder;
+import org.asyndgan.cli.plan.LocalData;
+import org.asyndgan.cli.plan.RunFolder;
+import org.asyndgan.generator.algorithm.dataset.GeneratorFile;
+import org.asyndgan.lab.bench.Squares;
+import org.asyndgan.lab.experiment.StageImages.Stage;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code quality} and the hostile site, on a tiny run of three sites. */
+@Tag("long")
+class FinishedRunTest {
+
+    private static final List<String> SITES = List.of("east", "north", "west");
+
+    @TempDir
+    private static Path folder;
+
+    @BeforeAll
+    static void train() throws IOException {
+        for (String site : SITES) {
+            Squares.write(folder.resolve("data/" + site), 16, 30, new SplittableRandom(SITES.indexOf(site)));
+        }
+        Path runFile = Files.writeString(
+                folder.resolve("run.json"),
+                """
+                {"steps": 6, "draft": {"steps": 3, "siteSteps": 2, "unchecked": true},
+                 "segmentation": {"steps": 40, "batchSize": 4, "width": 4, "depth": 1}}""");
+        String[] train = {
+            "train",
+            "--data=" + folder.resolve("data"),
+            "--runs=" + folder,
+            "--run=r",
+            "--accept=all",
+            "--run-file=" + runFile
+        };
+        assertThat(Asyndgan.commandLine(train).execute(train)).isZero();
+    }
+
+    @Test
+    void comparesTheFinalModelWithItsAlternatives() {
+        List<List<String>> rows = rows("quality");
+
+        assertThat(rows).extracting(row -> row.get(0)).contains("synthetic", "final", "fedavg", "real-all");
+        assertThat(dice(rows, "final")).isGreaterThan(dice(rows, "synthetic"));
+        assertThat(rows.get(rows.size() - 1))
+                .hasSize(7)
+                .startsWith("r")
+                .filteredOn(cell -> cell.matches("\\d\\.\\d{3}"))
+                .hasSize(6);
+        assertThat(folder.resolve("r/baselines/unets/fedavg-seed1.json")).isNotEmptyFile();
+    }
+
+    @Test
+    void aHostileSiteChangesNoVerdictAndItsFarWeightsAreRefused() {
+        List<List<String>> rows = rows("attack", "--on=rounds", "--site=east");
+        List<List<String>> attacks = rows.subList(2, rows.size());
+
+        assertThat(attacks).hasSize(6);
+        assertThat(attacks)
+                .extracting(row -> row.get(1))
+                .containsOnly(attacks.get(0).get(1));
+        assertThat(attacks)
+                .filteredOn(row -> List.of("unchanged", "negated", "random").contains(row.get(0)))
+                .extracting(row -> row.get(4))
+                .containsExactly("5", "5", "5");
+    }
+
+    @Test
+    void scoresAStageForEachSeedAndTheirMean() {
+        List<List<String>> rows = rows("quality", "--stages=DRAFT", "--seeds=2", "--generator-samples=30");
+
+        assertThat(rows).extracting(row -> row.get(1)).hasSize(5).endsWith("1", "2", "mean");
+        double[] dice = rows.stream()
+                .skip(2)
+                .mapToDouble(row -> Double.parseDouble(row.get(2)))
+                .toArray();
+        assertThat(dice[0]).isNotEqualTo(dice[1]);
+        assertThat(dice[2]).isCloseTo((dice[0] + dice[1]) / 2, within(0.0011));
+    }
+
+    @Test
+    void generatesTheStagesOfTheRunsOwnImages() {
+        RunFolder run = RunFolder.existing(folder, "r");
+
+        rows(
+                "quality",
+                Stream.of(Stage.values()).map(stage -> "--stages=" + stage).toArray(String[]::new));
+
+        assertThat(Stage.values()).allSatisfy(stage -> assertThat(run.path().resolve("stages/" + stage + ".png"))
+                .isNotEmptyFile());
+        GeneratorFile generator = GeneratorFile.read(RunFolder.findResult(run.path(), GeneratorFile.NAME));
+        var images = new StageImages(run, LocalData.of(run), generator, run.run(), generator.sites());
+        assertThat(LazyList.concat(images.of(Stage.REFINER)))
+                .containsExactlyElementsOf(SyntheticFolder.of(run.path()).samples());
+        assertThat(LazyList.concat(images.of(Stage.NEW_MASKS)))
+                .zipSatisfy(SyntheticFolder.of(run.path()).samples(), (draft, refined) -> {
+                    assertThat(draft.labels()).isEqualTo(refined.labels());
+                    // Three steps of the refiner change an image far less than other noise would.
+                    assertThat(draft.image().plus(-1, refined.image()).norm())
+                            .isStrictlyBetween(0.0, 0.02 * draft.image().norm());
+                });
+    }
+
+    private static List<List<String>> rows(String command, String... options) {
+        return Lab.rows(Lab.run(
+                0,
+                Stream.concat(Stream.of(command, "--runs=" + folder, "--run=r"), Stream.of(options))
+                        .toArray(String[]::new)));
+    }
+
+    private static double dice(List<List<String>> rows, String name) {
+        String cell = rows.stream()
+                .filter(row -> row.get(0).equals(name))
+                .findFirst()
+                .orElseThrow()
+                .get(1);
+        return Double.parseDouble(cell.substring(0, cell.indexOf(' ')));
+    }
+}
