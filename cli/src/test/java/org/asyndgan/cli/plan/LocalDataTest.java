@@ -12,6 +12,7 @@ import org.asyndgan.imaging.volume.Plane;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.segmentation.evaluation.Comparison;
 import org.asyndgan.unet.ModelFiles;
+import org.asyndgan.unet.SegmentationData;
 import org.asyndgan.unet.SegmentationTraining;
 import org.asyndgan.unet.TrainingSet;
 import org.asyndgan.unet.UNetScore;
@@ -32,17 +33,19 @@ class LocalDataTest {
         var local = new LocalSettings(folder.resolve("data").toString(), List.of(), Scoring.ALL_REAL, Map.of());
         LocalData data = LocalData.of(local, RunFolder.create(folder, "first"), Plane.NONE);
         Comparison baselines = data.baselines(RUN, folder.resolve("baselines"));
+        List<TrainingSample> samples =
+                SegmentationData.load(RUN, data.sites(), data.siteNames()).training();
 
-        UNetScore synthetic = save(TrainingSet.ASYNDGAN, ModelFiles.NETWORK, 1, baselines);
+        UNetScore synthetic = save(TrainingSet.ASYNDGAN, ModelFiles.NETWORK, 1, baselines, samples);
         assertThat(data.scoresIn(folder)).as("without rounds").containsExactly(synthetic);
 
-        UNetScore ofFinal = save(TrainingSet.FINAL, ModelFiles.FINAL, 2, baselines);
+        UNetScore ofFinal = save(TrainingSet.FINAL, ModelFiles.FINAL, 2, baselines, samples);
         assertThat(ofFinal.score()).isNotEqualTo(synthetic.score());
         assertThat(data.scoresIn(folder)).containsExactly(synthetic, ofFinal);
     }
 
-    private UNetScore save(TrainingSet set, String name, int seed, Comparison baselines) throws IOException {
-        List<TrainingSample> samples = baselines.real().training();
+    private UNetScore save(TrainingSet set, String name, int seed, Comparison baselines, List<TrainingSample> samples)
+            throws IOException {
         try (var uNet = SegmentationTraining.finished(
                 RUN, SegmentationTraining.initialWeights(RUN.with("seed", seed)), samples)) {
             uNet.file(set.kind(), Map.of(ModelFiles.SAMPLES, Integer.toString(samples.size())))

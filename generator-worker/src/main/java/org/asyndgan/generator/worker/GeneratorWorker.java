@@ -54,7 +54,6 @@ public final class GeneratorWorker implements WorkerRole {
             Set.of(ErrorCode.RECORDS_LOST, ErrorCode.TOPIC_MISSING, ErrorCode.SITE_NOT_NAMED);
 
     private final WorkerProperties worker;
-    private final GeneratorProperties properties;
     private final WorkerArguments arguments;
     private final LinkSettings link;
     private final Set<SiteId> sites;
@@ -69,7 +68,6 @@ public final class GeneratorWorker implements WorkerRole {
         if (worker.run() == null) {
             throw SettingsException.missing("asyndgan.run (--run)", "the name of the run to create or resume");
         }
-        this.properties = properties;
         this.arguments = arguments;
         this.link = link;
         this.sites = idsOf(properties.sites());

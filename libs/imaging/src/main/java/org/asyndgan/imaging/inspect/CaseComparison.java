@@ -119,7 +119,7 @@ final class CaseComparison {
             // A lesion may have any place and size, and a single organ may be a left or a right one.
             long organs = one.sums().keySet().stream()
                     .filter(value ->
-                            usual.containsKey(value) && usual.get(value).isRegular())
+                            usual.containsKey(value) && usual.get(value).variesLittle())
                     .count();
             pair.mainCause(MIN_GAIN)
                     .map(SitePair.Difference::code)

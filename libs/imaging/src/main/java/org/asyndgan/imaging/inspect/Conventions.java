@@ -153,7 +153,7 @@ public record Conventions(RunProfile run) {
         for (int k = 1; k < run.classes().classes(); k++) {
             ClassProfile organ = run.usual().get(run.classes().values().get(k));
             ClassProfile own = found.get(run.classes().values().get(k));
-            if (organ != null && organ.isRegular() && (own != null || isWhole)) {
+            if (organ != null && organ.variesLittle() && (own != null || isWhole)) {
                 distances.put(
                         run.classes().name(k),
                         own == null ? MISSING : Math.min(MISSING, distance(own.varyingLike(organ), organ, isWhole)));

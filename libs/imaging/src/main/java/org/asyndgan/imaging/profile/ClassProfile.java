@@ -66,7 +66,7 @@ public record ClassProfile(
     }
 
     /** Whether the class has much the same size in all patients, as an organ has and a lesion has not. */
-    public boolean isRegular() {
+    public boolean variesLittle() {
         return size.deviation() <= MAX_REGULAR_VARIATION * size.mean();
     }
 
