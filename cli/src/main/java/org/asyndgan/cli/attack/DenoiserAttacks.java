@@ -106,7 +106,7 @@ public final class DenoiserAttacks {
 
     private static Observed observe(
             RunSettings run, SliceDenoiser denoiser, SliceDenoiser reference, List<DraftSlice> slices) {
-        int affordable = QueriedDenoiser.affordableSlices(run, IMAGES_PER_MASK * (NoiseLevel.ROUNDS + 1));
+        int affordable = QueriedDenoiser.affordableSlices(run, IMAGES_PER_MASK * (NoiseLevel.COUNT + 1));
         List<DraftSlice> targets = SliceKind.LABELLED.preferredAmong(run, slices, Math.min(MAX_TARGETS, affordable));
         FloatTensor silence = FloatTensor.zeros(DraftSlice.images(targets).shape());
         Map<String, List<ReconstructionAttack.Reconstruction>> reconstructions = new LinkedHashMap<>();
@@ -175,8 +175,8 @@ public final class DenoiserAttacks {
         FloatTensor first = noise.get();
         FloatTensor means = answers.ask(FloatTensor.zeros(first.shape()), new NoiseLevel(0));
         var state = new NoiseSchedule.State(0, means.plus(schedule.sigma(0), first), means);
-        while (state.round() < schedule.rounds()) {
-            FloatTensor denoised = answers.ask(state.images(), new NoiseLevel(state.round()));
+        while (state.level() < schedule.levels()) {
+            FloatTensor denoised = answers.ask(state.images(), new NoiseLevel(state.level()));
             state = schedule.advance(state, denoised, noise.get());
         }
         return state.images();
@@ -203,9 +203,9 @@ public final class DenoiserAttacks {
     private static double[] logErrors(QueriedDenoiser site, List<DraftSlice> candidates) {
         FloatTensor clean = DraftSlice.images(candidates);
         double[] means = new double[candidates.size()];
-        for (int round : HIGH_NOISE) {
-            var level = new NoiseLevel(round);
-            FloatTensor one = Diffusion.noise(new SplittableRandom(round), 1, clean.dim(1), clean.dim(2), clean.dim(3));
+        for (int index : HIGH_NOISE) {
+            var level = new NoiseLevel(index);
+            FloatTensor one = Diffusion.noise(new SplittableRandom(index), 1, clean.dim(1), clean.dim(2), clean.dim(3));
             FloatTensor noise = FloatTensor.concatRows(Collections.nCopies(candidates.size(), one));
             for (int sign : new int[] {1, -1}) {
                 FloatTensor answered = site.ask(candidates, clean.plus(sign * level.sigma(), noise), level);

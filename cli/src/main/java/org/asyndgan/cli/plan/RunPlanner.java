@@ -43,7 +43,7 @@ public record RunPlanner(Preset preset, Map<String, Object> overrides) {
 
     /**
      * Beyond this many denoisers, the draft's training grows with their number. Each then gives 50 answers by default,
-     * and its sampling chains need 48 to pass through all noise levels once.
+     * and its sampling chains pass through all noise levels twice.
      */
     private static final int DENOISERS_PER_PRESET = 16;
 
@@ -60,9 +60,6 @@ public record RunPlanner(Preset preset, Map<String, Object> overrides) {
 
     /** The denoisers of more patients know more, so the default draft grows with them from this number to twice as many. */
     private static final double PATIENTS_PER_PRESET = 50;
-
-    /** The refiner raises the Dice only if it restores a class that the draft loses. Otherwise it gets this fraction of its steps. */
-    private static final double BRIEF_REFINING = 1.0 / 6;
 
     /** A draft holds a class that is this many of its pixels wide, and any class unless it is enlarged more than twice. */
     private static final double MIN_HELD_WIDTH = 6;
@@ -157,10 +154,7 @@ public record RunPlanner(Preset preset, Map<String, Object> overrides) {
         }
         int denoisers = denoisers(run, data);
         double lengthening = Math.max(lengthening(data), lengtheningByPatients(data));
-        boolean refinesBriefly = preset == Preset.DEFAULT
-                && !losesThinnestClass(run.with("draft.size", standard.draft().size()), data);
-        long refinerSteps =
-                Math.round((standard.steps() - standard.draft().steps()) * (refinesBriefly ? BRIEF_REFINING : 1));
+        long refinerSteps = standard.steps() - standard.draft().steps();
         long answers =
                 Math.round(standard.draft().steps() * Math.max(lengthening, (double) denoisers / DENOISERS_PER_PRESET));
         // The draft network trains on each answer separately, so it learns as much in either mode.

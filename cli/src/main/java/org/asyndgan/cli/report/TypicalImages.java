@@ -5,21 +5,17 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.TreeSet;
 import java.util.stream.IntStream;
 import org.asyndgan.base.EvenlySpaced;
 import org.asyndgan.base.LazyList;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.protocol.RunSettings;
-import org.asyndgan.protocol.SiteId;
-import org.asyndgan.protocol.SiteShare;
 import org.asyndgan.segmentation.evaluation.TextTable;
 
 /** Shows real and synthetic images side by side. Both are chosen by the same rule, so they can be compared. */
 public final class TypicalImages {
 
     private static final int PICTURES = 8;
-    private static final int PICTURES_PER_SITE = 4;
     private static final int MAX_CANDIDATES = 200;
     private static final String NOTE =
             "These are typical images of both kinds, from small labels to large ones. The two of a pair are unrelated."
@@ -29,44 +25,21 @@ public final class TypicalImages {
 
     /** Renders examples of two lists that are not empty. */
     public static String html(List<TrainingSample> real, List<TrainingSample> synthetic, RunSettings run) {
-        return Html.note(NOTE) + row(real, synthetic, PICTURES, run);
-    }
-
-    /** Renders a row for each site in the data set. Samples name no site, but they are ordered by site, and each site has about its share of them. */
-    public static String bySite(
-            Map<String, List<TrainingSample>> real,
-            List<TrainingSample> synthetic,
-            Map<SiteId, SiteShare> shares,
-            RunSettings run) {
-        var html = new StringBuilder(Html.note(NOTE));
-        double end = 0;
-        for (SiteId site : new TreeSet<>(shares.keySet())) {
-            int start = (int) Math.round(end);
-            end += shares.get(site).dataset() * synthetic.size();
-            List<TrainingSample> part = synthetic.subList(start, (int) Math.round(end));
-            if (!part.isEmpty()) {
-                html.append("<h3>Cases for site " + site + "</h3>"
-                        + row(real.get(site.slug()), part, PICTURES_PER_SITE, run));
-            }
-        }
-        return html.toString();
-    }
-
-    private static String row(List<TrainingSample> real, List<TrainingSample> synthetic, int max, RunSettings run) {
         List<TrainingSample> rankedReal = ranked(real);
         List<TrainingSample> rankedSynthetic = ranked(synthetic);
-        int count = Math.min(max, Math.min(rankedReal.size(), rankedSynthetic.size()));
+        int count = Math.min(PICTURES, Math.min(rankedReal.size(), rankedSynthetic.size()));
         List<TrainingSample> left = EvenlySpaced.of(rankedReal, count);
         List<TrainingSample> right = EvenlySpaced.of(rankedSynthetic, count);
-        return Picture.sideBySide(
-                IntStream.range(0, count)
-                        .mapToObj(i -> new Picture.Pair(
-                                left.get(i),
-                                right.get(i),
-                                "labelled: " + TextTable.percent(foreground(left.get(i))) + " and "
-                                        + TextTable.percent(foreground(right.get(i)))))
-                        .toList(),
-                run);
+        return Html.note(NOTE)
+                + Picture.sideBySide(
+                        IntStream.range(0, count)
+                                .mapToObj(i -> new Picture.Pair(
+                                        left.get(i),
+                                        right.get(i),
+                                        "labelled: " + TextTable.percent(foreground(left.get(i))) + " and "
+                                                + TextTable.percent(foreground(right.get(i)))))
+                                .toList(),
+                        run);
     }
 
     /** Most slices of a volume have an empty mask, so only those with a label count, if there are any. */

@@ -2,28 +2,22 @@ package org.asyndgan.cli.run;
 
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.Consumer;
-import org.asyndgan.base.LazyList;
 import org.asyndgan.cli.plan.LocalData;
 import org.asyndgan.cli.plan.RunFolder;
 import org.asyndgan.cli.progress.Screen;
 import org.asyndgan.cli.progress.TrainingWatch;
 import org.asyndgan.cli.report.Html;
 import org.asyndgan.cli.report.RunReport;
-import org.asyndgan.cli.report.TypicalImages;
-import org.asyndgan.imaging.dataset.TrainingSample;
+import org.asyndgan.cli.report.SiteExamples;
 import org.asyndgan.protocol.EventData;
 import org.asyndgan.protocol.EventData.MasksMade;
 import org.asyndgan.protocol.EventData.Published;
-import org.asyndgan.protocol.EventData.Shares;
 import org.asyndgan.protocol.EventData.Trained;
 import org.asyndgan.protocol.RunEvent;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.segmentation.algorithm.RoundResult;
 import org.asyndgan.segmentation.algorithm.SampleFile;
-import org.asyndgan.unet.SegmentationData;
 import org.asyndgan.unet.UNetScore;
 
 /** Records the events of a local run, and builds its progress and report from them. */
@@ -90,19 +84,13 @@ final class RunRecorder {
 
     RunReport writeReport(
             RunFolder folder, List<UNetScore> scores, RoundResult rounds, SampleFile samples, List<String> copyAlarms) {
-        Map<String, List<TrainingSample>> real = new TreeMap<>();
-        data.sites()
-                .forEach(site -> real.put(site.name(), SegmentationData.windows(run, data.loadLabelled(site, run))));
-        List<TrainingSample> synthetic = samples.samples();
         RunReport report = RunReport.of(run, folder.local().values(), start, scores)
                 .withAlarms(watch.datasetWarnings())
                 .withAlarms(samples.first().origin().styleWarnings(run))
                 .with(rounds)
                 .withAlarms(samples.first().origin().alarms())
                 .withAlarms(copyAlarms);
-        String pictures = watch.latest(Shares.class)
-                .map(shares -> TypicalImages.bySite(real, synthetic, shares.sites(), run))
-                .orElseGet(() -> TypicalImages.html(LazyList.concat(real.values()), synthetic, run));
+        String pictures = SiteExamples.html(folder, data);
         String copyCheck = Html.note("In the copy check, a site looks for its real images among the synthetic ones"
                 + " that it receives during training. "
                 + samples.first().origin().copyCheck());

@@ -61,10 +61,11 @@ class RunFlagsTest {
     }
 
     @Test
-    void thePresetPaperLeavesTheSizeAndTheStepsOpen() {
+    void thePresetPaperLeavesTheSizeOpenAndTrainsLongerThanTheRefiner() {
         RunFlags paper = parse("--preset=paper");
 
-        assertThat(paper.given()).containsOnlyKeys("generator.kind");
+        assertThat(paper.given()).containsOnlyKeys("generator.kind", "steps");
+        assertThat(settings(paper).steps()).isEqualTo(3800);
         assertThat(settings(paper).draftSteps()).isZero();
     }
 

@@ -153,9 +153,9 @@ class RunPlannerTest {
     }
 
     @Test
-    void refinesBrieflyUnlessTheDraftLosesAClass() {
+    void refinesEquallyLongAtEverySize() {
         assertThat(plan(Map.of("image.size", 128)).steps()).isEqualTo(1600 + 500);
-        assertThat(plan(Map.of("image.size", 512)).steps()).isEqualTo(1600 + 3000);
+        assertThat(plan(Map.of("image.size", 512)).steps()).isEqualTo(1600 + 500);
     }
 
     @Test

@@ -194,7 +194,7 @@ public final class AnswerJournal {
                     .putInt(use.left())
                     .flip());
         }
-        batch.noise().forEach(level -> digest.update((byte) level.round()));
+        batch.noise().forEach(level -> digest.update((byte) level.index()));
         ByteBuffer images = ByteBuffer.allocate(batch.images().size() * Float.BYTES);
         images.asFloatBuffer().put(batch.images().buffer());
         digest.update(images);

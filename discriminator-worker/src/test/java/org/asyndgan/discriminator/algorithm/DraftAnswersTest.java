@@ -193,7 +193,7 @@ class DraftAnswersTest {
             send(draft(step));
         }
         // With little noise, any denoiser returns nearly its input.
-        var quiet = new NoiseLevel(NoiseLevel.ROUNDS - 1);
+        var quiet = new NoiseLevel(NoiseLevel.COUNT - 1);
         FloatTensor real = samples.get(0).image().times(1 / quiet.range());
         SyntheticBatch honest = draft(4);
         send(new SyntheticBatch(

@@ -28,8 +28,8 @@ class GeneratorMemoryTest {
         long index = 200_000 * 44;
         long image = 64 * 64 * Float.BYTES;
 
-        // A site adds 96 samples of three images, three maps of context and a mask.
-        assertThat(heap(SYNC, 2) - heap(SYNC, 1)).isEqualTo(index + 96 * (6 * image + 64 * 64));
+        // A site adds 80 samples of three images, three maps of context and a mask.
+        assertThat(heap(SYNC, 2) - heap(SYNC, 1)).isEqualTo(index + 80 * (6 * image + 64 * 64));
     }
 
     @Test

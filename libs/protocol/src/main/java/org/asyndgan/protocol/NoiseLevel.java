@@ -7,25 +7,25 @@ import org.asyndgan.nn.diffusion.NoiseSchedule;
  *
  * <p>Sites answer only at the levels of {@link NoiseSchedule#DEFAULT}.
  *
- * @param round 0 (most noise) to {@link #ROUNDS} - 1
+ * @param index 0 (most noise) to {@link #COUNT} - 1
  */
-public record NoiseLevel(int round) {
+public record NoiseLevel(int index) {
 
-    public static final int ROUNDS = NoiseSchedule.DEFAULT.rounds();
+    public static final int COUNT = NoiseSchedule.DEFAULT.levels();
 
     /** Noise exceeds this multiple of σ in about one pixel of 50,000. */
     private static final double MAX_DEVIATIONS = 4.5;
 
     public NoiseLevel {
-        if (round < 0 || round >= ROUNDS) {
+        if (index < 0 || index >= COUNT) {
             throw new IllegalArgumentException(
-                    "Noise level " + round + " is out of range; it must be 0 to " + (ROUNDS - 1));
+                    "Noise level " + index + " is out of range; it must be 0 to " + (COUNT - 1));
         }
     }
 
     /** The standard deviation σ of the noise, for images in [-1, 1]. */
     public float sigma() {
-        return NoiseSchedule.DEFAULT.sigma(round);
+        return NoiseSchedule.DEFAULT.sigma(index);
     }
 
     /** The magnitude at which a noisy image is clipped. It travels divided by this, so that it fits into [-1, 1]. */

@@ -401,7 +401,8 @@ public record RunSettings(
                         generator.blocks(),
                         generator.dropout(),
                         generator.kind() == GeneratorKind.REFINER ? (double) image.size() / draftSize() : 1,
-                        generator.seesMask()));
+                        generator.seesMask(),
+                        isRgb()));
     }
 
     public DiscriminatorArchitecture discriminatorNetwork() {

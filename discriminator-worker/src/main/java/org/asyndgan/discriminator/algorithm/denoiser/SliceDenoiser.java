@@ -89,7 +89,7 @@ public record SliceDenoiser(
             FloatTensor sampled = schedule.sample(
                     noisy -> guidance.apply(denoise(noisy), () -> untrained().denoise(noisy)),
                     conditions,
-                    (round, sigma) -> noise.apply(conditions.images().shape()));
+                    level -> noise.apply(conditions.images().shape()));
             IntStream.range(0, batch.size())
                     .forEach(row -> images.add(slices.masks().blanked(sampled.row(row), -1)));
         }

@@ -339,7 +339,7 @@ class CopyCheckTest {
         FloatTensor close = mixed(SITE.real(4), head(RUN, 4, 104).image(), 0.37);
 
         assertThat(check.check(answer(close, 0))).isEmpty();
-        assertThat(check.check(answer(close, NoiseLevel.ROUNDS - 1))).isPresent();
+        assertThat(check.check(answer(close, NoiseLevel.COUNT - 1))).isPresent();
         assertThat(check.check(answer(SITE.real(4), 0))).isPresent();
     }
 

@@ -78,6 +78,6 @@ public final class SmallSite {
                 Collections.nCopies(
                         images.dim(0), new MaskUse(masks.idsOfCases().get(0).get(0), 0)),
                 images,
-                Collections.nCopies(images.dim(0), new NoiseLevel(step % NoiseLevel.ROUNDS)));
+                Collections.nCopies(images.dim(0), new NoiseLevel(step % NoiseLevel.COUNT)));
     }
 }

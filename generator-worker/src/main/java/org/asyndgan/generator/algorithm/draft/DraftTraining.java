@@ -44,7 +44,7 @@ import org.asyndgan.runtime.checkpoint.Snapshot;
  * <p>A draft batch holds noisy synthetic images x. Site j answers with D_j(x), its frozen denoiser's estimate of the
  * clean images. By Tweedie's formula, D_j(x) − x is the gradient of the site's log density at x, scaled by the noise's
  * covariance. The centre strengthens the answer by {@link Guidance}. The result G_j(x) has two uses: it moves its
- * images one round towards the site's distribution, and it is a target for the draft network, which minimises the weighted
+ * images one level towards the site's distribution, and it is a target for the draft network, which minimises the weighted
  * squared difference to G_j(x) in site j's style. So the draft network needs no guidance when it samples.
  *
  * <p>An answer does not depend on the draft network's weights, so it never goes stale. Each site has its own part of the
@@ -230,10 +230,10 @@ public final class DraftTraining {
         List<NoisySample> unfinished = new ArrayList<>();
         for (int row = 0; row < chains.size(); row++) {
             NoisySample sent = chains.get(row);
-            var state = new NoiseSchedule.State(sent.level().round(), sent.image(), sent.denoised());
+            var state = new NoiseSchedule.State(sent.level().index(), sent.image(), sent.denoised());
             NoiseSchedule.State next = NoiseSchedule.DEFAULT.advance(state, denoised.row(row), noise.row(row));
-            if (next.round() < NoiseLevel.ROUNDS) {
-                var level = new NoiseLevel(next.round());
+            if (next.level() < NoiseLevel.COUNT) {
+                var level = new NoiseLevel(next.level());
                 unfinished.add(chain(sent.use(), sent.mask(), level, next.images(), next.previous()));
             }
         }

@@ -13,7 +13,7 @@ import org.asyndgan.protocol.NoiseLevel;
  * @param mask that of {@code use}, which all samples of a chain share
  * @param image x, [C, H, W], with exactly the values that the site receives
  * @param denoised [C, H, W]. In the buffer it is the guided answer G(x), and NaN where the site knows nothing. In a chain that
- *     awaits its answer, it is the answer of the previous round
+ *     awaits its answer, it is the answer of the previous level
  */
 record NoisySample(MaskUse use, DraftMask mask, NoiseLevel level, FloatTensor image, FloatTensor denoised) {
 

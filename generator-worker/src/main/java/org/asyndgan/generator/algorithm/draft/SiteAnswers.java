@@ -10,8 +10,11 @@ import java.util.function.Supplier;
 /** What the draft training holds of one site: its sampling chains, its latest answers and its mean intensities. */
 final class SiteAnswers {
 
-    /** Enough chains that a batch mixes noise levels, and few enough that each advances while the network is similar. */
-    static final int MIN_CHAINS = 32;
+    /**
+     * Enough chains that a batch mixes noise levels, and few enough that they reach the lowest level within 24 answers. A
+     * draft network that has not learnt that level leaves grain in its images.
+     */
+    static final int MIN_CHAINS = 16;
 
     /** The chains that are in no open batch. */
     final List<NoisySample> idle = new ArrayList<>();

@@ -17,6 +17,7 @@ import org.asyndgan.base.Seed;
 import org.asyndgan.generator.algorithm.draft.DraftTraining;
 import org.asyndgan.generator.algorithm.folding.AdversarialTraining.Row;
 import org.asyndgan.generator.algorithm.image.CaseRenderer;
+import org.asyndgan.generator.algorithm.image.DraftNetworks;
 import org.asyndgan.generator.algorithm.image.DraftStyle;
 import org.asyndgan.generator.algorithm.image.GeneratorInput;
 import org.asyndgan.generator.algorithm.image.Style;
@@ -409,7 +410,7 @@ public final class CentralGenerator implements AutoCloseable {
         boolean isSamplerCurrent;
 
         private final DenoisingNetwork network = DraftStyle.network(run).orElseThrow();
-        private final DenoisingNetwork sampler = DraftStyle.network(run).orElseThrow();
+        private final DraftNetworks sampler = DraftNetworks.open(run).orElseThrow();
         private final DenoisingNetwork pretrained = DraftStyle.network(run).orElseThrow();
         private final DraftPool pool = new DraftPool(run, masks, sampler);
 
@@ -417,9 +418,9 @@ public final class CentralGenerator implements AutoCloseable {
             training = new DraftTraining(run, masks, network, pretrained);
         }
 
-        DenoisingNetwork sampler() {
+        DraftNetworks sampler() {
             if (!isSamplerCurrent) {
-                sampler.parameters().assign(training.averagedWeights());
+                sampler.denoiser().parameters().assign(training.averagedWeights());
                 pool.clear();
                 isSamplerCurrent = true;
             }

@@ -7,10 +7,11 @@ import java.util.stream.IntStream;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.Seed;
 import org.asyndgan.generator.algorithm.image.Draft;
+import org.asyndgan.generator.algorithm.image.DraftNetworks;
 import org.asyndgan.generator.algorithm.image.DraftSampler;
+import org.asyndgan.generator.algorithm.image.SliceCoupling;
 import org.asyndgan.generator.algorithm.image.Style;
 import org.asyndgan.generator.algorithm.mask.MaskLibrary;
-import org.asyndgan.nn.diffusion.DenoisingNetwork;
 import org.asyndgan.nn.diffusion.NoiseSchedule;
 import org.asyndgan.protocol.BatchId;
 import org.asyndgan.protocol.MaskUse;
@@ -34,16 +35,19 @@ public final class DraftPool {
     private static final int DRAFTS_PER_BLOCK = 16;
     private static final int DRAFTS_PER_PASS = 4;
 
+    /** The current block, the one before it, and the pass of the previews. */
+    static final int MAX_DRAFTS_PER_SITE = 2 * DRAFTS_PER_BLOCK + DRAFTS_PER_PASS;
+
     private final RunSettings run;
     private final MaskLibrary masks;
-    private final DenoisingNetwork network;
+    private final DraftNetworks networks;
     private final Map<Pass, List<Entry>> sampled = new HashMap<>();
 
-    /** The caller owns the network, and calls {@link #clear} when it changes the weights. */
-    DraftPool(RunSettings run, MaskLibrary masks, DenoisingNetwork network) {
+    /** The caller owns the networks, and calls {@link #clear} when it changes the weights. */
+    DraftPool(RunSettings run, MaskLibrary masks, DraftNetworks networks) {
         this.run = run;
         this.masks = masks;
-        this.network = network;
+        this.networks = networks;
     }
 
     /** Returns a draft for a site's synthetic image of this number. */
@@ -64,13 +68,14 @@ public final class DraftPool {
         List<MaskUse> uses = masks.choose(new BatchId(style.site(), pass.number()), DRAFTS_PER_PASS);
         Seed seed =
                 new Seed(run.seed()).at("draft pool").at(style.site().slug()).at(pass.number());
-        List<FloatTensor> images = DraftSampler.ofPictures(run, network, NoiseSchedule.DEFAULT, style, seed)
-                .next(uses.stream()
-                        .map(use -> masks.draftMask(style.site(), use))
-                        .toList());
+        var sampler = new DraftSampler(networks.denoiser()::denoise, NoiseSchedule.DEFAULT, style, SliceCoupling.NONE);
+        List<FloatTensor> images = sampler.sample(
+                uses.stream().map(use -> masks.draftMask(style.site(), use)).toList(), seed);
         return IntStream.range(0, uses.size())
                 .mapToObj(row -> new Entry(
-                        uses.get(row), new Draft(images.get(row), masks.draftGrid(style.site(), uses.get(row)))))
+                        uses.get(row),
+                        new Draft(images.get(row), masks.draftGrid(style.site(), uses.get(row)))
+                                .upscaled(networks.upscaler())))
                 .toList();
     }
 

@@ -1,9 +1,11 @@
 package org.asyndgan.generator.algorithm.folding;
 
 import org.asyndgan.generator.algorithm.draft.DraftTraining;
+import org.asyndgan.generator.algorithm.image.DraftSampler;
 import org.asyndgan.generator.algorithm.image.DraftStyle;
 import org.asyndgan.generator.algorithm.mask.MaskLibrary;
 import org.asyndgan.imaging.image.SliceContext;
+import org.asyndgan.nn.architecture.Upscaler;
 import org.asyndgan.nn.backend.MemoryEstimate;
 import org.asyndgan.nn.diffusion.Denoiser;
 import org.asyndgan.protocol.FoldMode;
@@ -14,6 +16,9 @@ public final class GeneratorMemory {
 
     /** The draft's average and the four vectors of a snapshot. */
     private static final int DRAFT_VECTORS = 1 + 4;
+
+    /** The sampler's state, its denoised image and its noise, two of each, and the three maps of the context. */
+    private static final int IMAGES_PER_SAMPLED_SLICE = 6 + 3;
 
     private GeneratorMemory() {}
 
@@ -34,11 +39,11 @@ public final class GeneratorMemory {
     public static MemoryEstimate ofRendering(RunSettings run) {
         MemoryEstimate generator = run.generatorMemory(1);
         return DraftStyle.architecture(run)
-                .map(draft -> generator.plus(draftNetwork(draft, run)))
+                .map(draft -> generator.plus(ofSampling(draft, run)))
                 .orElse(generator);
     }
 
-    /** One network trains, one guides and one samples. The buffer is freed before the pool of drafts fills, and is the larger. */
+    /** One network trains, one guides and one samples. The buffer is freed before the pool of drafts fills. */
     private static MemoryEstimate ofDraft(Denoiser draft, RunSettings run, int sites) {
         long pixels = (long) run.draftSize() * run.draftSize();
         long image = pixels * run.channels() * Float.BYTES;
@@ -46,11 +51,20 @@ public final class GeneratorMemory {
         // A sample has a mask, a context, a noisy image and a denoised one. A snapshot copies one kind of image at a
         // time.
         long buffer = DraftTraining.maxSamples(sites) * (pixels + context + 3 * image);
+        long pool = image * Upscaler.FACTOR * Upscaler.FACTOR * DraftPool.MAX_DRAFTS_PER_SITE * sites;
         MemoryEstimate network = draftNetwork(draft, run);
         return network.plus(network)
-                .plus(network)
+                .plus(ofSampling(draft, run))
                 .plus(draft.memoryOfVersions(DRAFT_VECTORS))
-                .plusImages(buffer);
+                .plusImages(Math.max(buffer, pool));
+    }
+
+    private static MemoryEstimate ofSampling(Denoiser draft, RunSettings run) {
+        int side = run.draftSize();
+        long image = (long) side * side * run.channels() * Float.BYTES;
+        return draftNetwork(draft, run)
+                .plus(new Upscaler().memory(run.channels(), side, side))
+                .plusImages(image * IMAGES_PER_SAMPLED_SLICE * DraftSampler.MAX_SLICES);
     }
 
     private static MemoryEstimate draftNetwork(Denoiser draft, RunSettings run) {

@@ -62,7 +62,7 @@ public final class GeneratorSnapshot {
         CaseRenderer renderer = CaseRenderer.open(run);
         renderer.network().parameters().assign(snapshot.tensor(Snapshot.AVERAGE));
         if (snapshot.state().draftOrNull() != null) {
-            renderer.draft().orElseThrow().parameters().assign(DraftTraining.averagedWeightsIn(snapshot));
+            renderer.draft().orElseThrow().denoiser().parameters().assign(DraftTraining.averagedWeightsIn(snapshot));
         }
         return renderer;
     }

@@ -1,10 +1,11 @@
 package org.asyndgan.generator.algorithm.image;
 
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.asyndgan.base.FloatTensor;
@@ -14,7 +15,6 @@ import org.asyndgan.generator.algorithm.mask.DraftMask;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.BodyMask;
 import org.asyndgan.imaging.image.CaseMask;
-import org.asyndgan.imaging.image.ClassLayout;
 import org.asyndgan.imaging.image.Crop;
 import org.asyndgan.imaging.image.Dihedral;
 import org.asyndgan.imaging.image.DraftGrid;
@@ -31,20 +31,14 @@ import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.runtime.checkpoint.NetworkFile;
 
 /**
- * Generates the whole images of a case: the draft of each slice, and then its refinement. It uses the weights that the
- * networks have at that time. Not thread-safe.
+ * Generates the whole images of a case: it samples their drafts, enlarges them and refines them. It uses the weights
+ * that the networks have at that time. Not thread-safe.
  *
  * @param network the network that the discriminators have trained
  * @param schedule with which the drafts are sampled
  */
-public record CaseRenderer(RunSettings run, Network network, Optional<DenoisingNetwork> draft, NoiseSchedule schedule)
+public record CaseRenderer(RunSettings run, Network network, Optional<DraftNetworks> draft, NoiseSchedule schedule)
         implements AutoCloseable {
-
-    /** The draft network is fastest per slice at about this batch size. */
-    private static final int SLICES_PER_PASS = 8;
-
-    /** The refiner's noise is renewed over this many thin slices. */
-    private static final double SLICES_PER_NOISE = 3;
 
     /**
      * Creates the networks of a file that {@link #weights} has made. The caller closes the result.
@@ -55,7 +49,8 @@ public record CaseRenderer(RunSettings run, Network network, Optional<DenoisingN
         CaseRenderer renderer = open(run, schedule);
         try {
             StateDictionary.assign(renderer.network.parameters(), file.tensorsWithoutDraft());
-            renderer.draft.ifPresent(network -> StateDictionary.assign(network.parameters(), file.draftTensors()));
+            renderer.draft.ifPresent(
+                    own -> StateDictionary.assign(own.denoiser().parameters(), file.draftTensors()));
             return renderer;
         } catch (IllegalArgumentException e) {
             renderer.close();
@@ -69,13 +64,13 @@ public record CaseRenderer(RunSettings run, Network network, Optional<DenoisingN
     }
 
     private static CaseRenderer open(RunSettings run, NoiseSchedule schedule) {
-        return new CaseRenderer(run, run.generatorNetwork().open(0), DraftStyle.network(run), schedule);
+        return new CaseRenderer(run, run.generatorNetwork().open(0), DraftNetworks.open(run), schedule);
     }
 
     /** Returns the current weights of both networks, with more metadata. */
     public NetworkFile weights(Map<String, String> metadata) {
         NetworkFile file = NetworkFile.of("generator", run, network.parameters(), metadata);
-        return draft.map(own -> file.withDraft(own.parameters())).orElse(file);
+        return draft.map(own -> file.withDraft(own.denoiser().parameters())).orElse(file);
     }
 
     /** Generates all slices of a case; see {@link #render(CaseMask, Style, Seed, Predicate)}. */
@@ -93,30 +88,53 @@ public record CaseRenderer(RunSettings run, Network network, Optional<DenoisingN
      * @return false if the consumer has stopped it
      */
     public boolean render(CaseMask mask, Style style, Seed seed, Predicate<TrainingSample> consumer) {
-        ClassLayout layout = run.classLayout();
-        Frame frame = mask.frame();
+        return stages(mask, style, seed).finished().stream().allMatch(consumer);
+    }
+
+    /** Returns the slices of a case, which these networks compute when they are read. Read them in order. */
+    public Stages stages(CaseMask mask, Style style, Seed seed) {
         // The networks have learnt from masks that the sites padded in this way.
         List<LabelMap> shown = new LazyList<>(
                 mask.depth(),
-                z -> style.hasBodies() ? mask.slice(z) : frame.mirrored(inClassesOf(style, mask.slice(z))));
-        Optional<Iterator<Draft>> drafts = draft.map(own -> drafts(own, mask, style, seed.at("draft")));
-        for (int z = 0; z < mask.depth(); z++) {
-            LabelMap slice = shown.get(z);
-            Condition condition = drafts.isPresent()
-                    ? GeneratorInput.withDraft(run, slice, drafts.get().next(), Crop.whole(slice), style, seed.value())
-                    : GeneratorInput.ofMask(run, slice, style.site(), seed.value());
-            FloatTensor image =
-                    image(condition.atHeight(z * DraftSampler.distance(run) / SLICES_PER_NOISE), slice, style);
-            var sample = new TrainingSample(image, layout.toLabels(slice));
-            if (!consumer.test(sample.transformed(frame::cleared, frame::cleared))) {
-                return false;
-            }
+                z -> style.hasBodies() ? mask.slice(z) : mask.frame().mirrored(inClassesOf(style, mask.slice(z))));
+        if (draft.isEmpty()) {
+            return new Stages(
+                    List.of(),
+                    samples(
+                            mask,
+                            style,
+                            z -> refined(GeneratorInput.ofMask(run, shown.get(z), style.site(), seed.value()))));
         }
-        return true;
+        List<Draft> drafts = drafts(draft.get().denoiser(), mask, style, seed.at("draft"));
+        BiFunction<Integer, Draft, Condition> condition = (z, own) -> {
+            LabelMap slice = shown.get(z);
+            return GeneratorInput.withDraft(
+                    run, slice, own, Crop.whole(slice), style, seed.at(z).value());
+        };
+        return new Stages(
+                samples(
+                        mask,
+                        style,
+                        z -> condition.apply(z, drafts.get(z)).draft().row(0)),
+                samples(
+                        mask,
+                        style,
+                        z -> refined(condition.apply(
+                                z, drafts.get(z).upscaled(draft.get().upscaler())))));
     }
 
-    /** Samples the drafts of a case's slices as they are needed. */
-    private Iterator<Draft> drafts(DenoisingNetwork own, CaseMask mask, Style style, Seed seed) {
+    private List<TrainingSample> samples(CaseMask mask, Style style, IntFunction<FloatTensor> image) {
+        Frame frame = mask.frame();
+        return new LazyList<>(mask.depth(), z -> {
+            LabelMap slice = mask.slice(z);
+            return new TrainingSample(
+                            inStyle(image.apply(z), slice, style),
+                            run.classLayout().toLabels(slice))
+                    .transformed(frame::cleared, frame::cleared);
+        });
+    }
+
+    private List<Draft> drafts(DenoisingNetwork own, CaseMask mask, Style style, Seed seed) {
         DraftGrid grid = run.draftGrid(mask.fieldOfView(), Dihedral.IDENTITY);
         var context = new SliceContext(
                 IntStream.range(0, mask.depth()).toArray(),
@@ -126,11 +144,17 @@ public record CaseRenderer(RunSettings run, Network network, Optional<DenoisingN
         List<DraftMask> masks = new LazyList<>(
                 mask.depth(),
                 z -> new DraftMask(grid.of(inClassesOf(style, mask.slice(z))), context.at(z, grid.side())));
-        DraftSampler sampler = DraftSampler.ofVolume(run, own, schedule, style, seed);
-        return LazyList.partition(masks, SLICES_PER_PASS).stream()
-                .flatMap(pass -> sampler.next(List.copyOf(pass)).stream())
-                .map(image -> new Draft(image, grid))
-                .iterator();
+        List<FloatTensor> images = new DraftSampler(own::denoise, schedule, style, coupling(grid)).sample(masks, seed);
+        return new LazyList<>(images.size(), z -> new Draft(images.get(z), grid));
+    }
+
+    /** Slices count as one pixel apart if the run does not know their spacing. */
+    private SliceCoupling coupling(DraftGrid grid) {
+        double pixel = run.image().spacing()
+                * Math.sqrt((double) grid.frame().height() * grid.frame().width())
+                / grid.side();
+        double gap = run.image().sliceSpacing();
+        return SliceCoupling.atDistance(pixel > 0 && gap > 0 ? gap / pixel : 1);
     }
 
     private LabelMap inClassesOf(Style style, LabelMap mask) {
@@ -141,10 +165,17 @@ public record CaseRenderer(RunSettings run, Network network, Optional<DenoisingN
 
     /** Returns the finished image [C, H, W] in [-1, 1] for the condition of a whole mask. */
     public FloatTensor image(Condition condition, LabelMap mask, Style style) {
-        FloatTensor refined = network.forward(run.generatorNetwork().inputs(condition), condition.seed())
+        return inStyle(refined(condition), mask, style);
+    }
+
+    private FloatTensor refined(Condition condition) {
+        return network.forward(run.generatorNetwork().inputs(condition), condition.seed())
                 .get(GeneratorArchitecture.IMAGE)
                 .row(0);
-        FloatTensor image = style.draft().inOwnColours(refined);
+    }
+
+    private static FloatTensor inStyle(FloatTensor generated, LabelMap mask, Style style) {
+        FloatTensor image = style.draft().inOwnColours(generated);
         return style.hasBodies() ? style.withBlackBackground(BodyMask.withCleanBackground(image, mask), mask) : image;
     }
 
@@ -152,6 +183,14 @@ public record CaseRenderer(RunSettings run, Network network, Optional<DenoisingN
     @Override
     public void close() {
         network.close();
-        draft.ifPresent(DenoisingNetwork::close);
+        draft.ifPresent(DraftNetworks::close);
     }
+
+    /**
+     * The slices of a case at full size.
+     *
+     * @param drafts enlarged only by interpolation; empty in a run without a draft
+     * @param finished after the upscaler and the refiner
+     */
+    public record Stages(List<TrainingSample> drafts, List<TrainingSample> finished) {}
 }

@@ -2,6 +2,9 @@ package org.asyndgan.generator.algorithm.image;
 
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.imaging.image.DraftGrid;
+import org.asyndgan.imaging.image.Resize;
+import org.asyndgan.nn.architecture.Upscaler;
+import org.asyndgan.nn.network.Network;
 
 /**
  * The coarse image of a whole mask.
@@ -9,4 +12,20 @@ import org.asyndgan.imaging.image.DraftGrid;
  * @param image [C, S, S] in [−1, 1]
  * @param grid brings it to the size of its mask
  */
-public record Draft(FloatTensor image, DraftGrid grid) {}
+public record Draft(FloatTensor image, DraftGrid grid) {
+
+    /** Enlarges the draft with an {@link Upscaler}, by the whole factor up to 4 that brings it nearest to its mask's size. */
+    public Draft upscaled(Network upscaler) {
+        int side = grid.side();
+        int longerSide = Math.max(grid.frame().height(), grid.frame().width());
+        int factor = Math.min(Upscaler.FACTOR, Math.round((float) longerSide / side));
+        if (factor <= 1) {
+            return this;
+        }
+        FloatTensor large = upscaler.forward(image.reshape(image.dim(0), 1, side, side))
+                .reshape(image.dim(0), Upscaler.FACTOR * side, Upscaler.FACTOR * side);
+        return new Draft(
+                new Resize(factor * side, factor * side).of(large.clipped()),
+                new DraftGrid(grid.frame(), grid.flip(), factor * side));
+    }
+}

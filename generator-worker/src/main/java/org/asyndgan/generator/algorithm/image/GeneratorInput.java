@@ -34,7 +34,7 @@ public record GeneratorInput(GeneratorArchitecture architecture, List<Condition>
 
         FloatTensor enlarged =
                 style.withBlackBackground(draft.grid().enlarged(draft.image(), part, style.hasBodies()), labels);
-        return new Condition(asRow(labels.oneHot()), asRow(enlarged), codeOf(run, style.site()), seed, 0);
+        return new Condition(asRow(labels.oneHot()), asRow(enlarged), codeOf(run, style.site()), seed);
     }
 
     private static FloatTensor codeOf(RunSettings run, SiteId site) {

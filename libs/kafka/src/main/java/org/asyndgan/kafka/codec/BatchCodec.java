@@ -24,7 +24,7 @@ record BatchCodec(PixelCodec patches, PixelCodec drafts, SiteId site) implements
                 Fields.encode(batch.generatedBy()),
                 masks,
                 PixelCodec.encode(batch.images()),
-                batch.noise().stream().map(NoiseLevel::round).toList());
+                batch.noise().stream().map(NoiseLevel::index).toList());
     }
 
     @Override

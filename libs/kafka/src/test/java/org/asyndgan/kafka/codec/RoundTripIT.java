@@ -324,7 +324,7 @@ class RoundTripIT {
     @Provide
     Arbitrary<List<NoiseLevel>> noise() {
         return Arbitraries.integers()
-                .between(0, NoiseLevel.ROUNDS - 1)
+                .between(0, NoiseLevel.COUNT - 1)
                 .map(NoiseLevel::new)
                 .list()
                 .ofSize(8);

@@ -44,18 +44,17 @@ public interface GeneratorArchitecture extends Architecture {
      * @param draft at the size of the mask, [1, C, H, W] in [−1, 1]; C is 0 for a generator that takes no draft
      * @param siteCode the embedding of the site whose style the image should have, [1, E, 1, 1]
      * @param seed the only source of randomness
-     * @param height of a slice in its volume, at least 0. With one seed, the {@link Refiner}'s noise changes smoothly with
-     *     the height, and is independent between whole numbers
      */
-    record Condition(FloatTensor mask, FloatTensor draft, FloatTensor siteCode, long seed, double height) {
+    record Condition(FloatTensor mask, FloatTensor draft, FloatTensor siteCode, long seed) {
 
         /** Creates a condition without a draft. */
         public Condition(FloatTensor mask, FloatTensor siteCode, long seed) {
-            this(mask, mask.channels(0, 0), siteCode, seed, 0);
+            this(mask, mask.channels(0, 0), siteCode, seed);
         }
 
-        public Condition atHeight(double other) {
-            return new Condition(mask, draft, siteCode, seed, other);
+        /** The site code divided by √E, so that its length does not depend on E. */
+        FloatTensor scaledSiteCode() {
+            return siteCode.times(1 / Math.sqrt(siteCode.dim(1)));
         }
     }
 
@@ -66,10 +65,11 @@ public interface GeneratorArchitecture extends Architecture {
      * @param siteCode length E of the site embedding, possibly 0
      * @param channels image channels C
      * @param width feature maps of the first convolution
-     * @param blocks blocks at the lowest resolution
+     * @param blocks blocks at the lowest resolution, or layers of the refiner
      * @param dropout rate in [0, 1)
      * @param enlargement the side of a whole image divided by that of its draft
      * @param seesMask whether the refiner gets the mask besides the draft
+     * @param isRgb whether the channels are the colours of a picture
      */
     record Options(
             int classes,
@@ -79,7 +79,8 @@ public interface GeneratorArchitecture extends Architecture {
             int blocks,
             double dropout,
             double enlargement,
-            boolean seesMask) {
+            boolean seesMask,
+            boolean isRgb) {
 
         public Options {
             if (classes < 1 || siteCode < 0 || channels < 1 || width < 1 || blocks < 1) {

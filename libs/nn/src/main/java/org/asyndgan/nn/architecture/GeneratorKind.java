@@ -22,7 +22,7 @@ public enum GeneratorKind {
     public GeneratorArchitecture architecture(
             int classes, int siteCode, int channels, int width, int blocks, double dropout) {
         return architecture(new GeneratorArchitecture.Options(
-                classes, siteCode, channels, width, blocks, dropout, 1, /* seesMask= */ false));
+                classes, siteCode, channels, width, blocks, dropout, 1, /* seesMask= */ false, /* isRgb= */ false));
     }
 
     public GeneratorArchitecture architecture(GeneratorArchitecture.Options options) {

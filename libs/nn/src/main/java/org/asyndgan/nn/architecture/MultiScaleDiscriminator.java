@@ -24,14 +24,18 @@ public record MultiScaleDiscriminator(DiscriminatorArchitecture.Options options)
     /** Muon's learning rate is 0.02 by default. */
     private static final double RELATIVE_MUON_RATE = 20;
 
+    /** Without it, D overlooks faint grain, and the refiner adds too much. */
+    private static final float DETAIL_GAIN = 4;
+
     @Override
     public void forward(Graph graph) {
         int width = options.width();
         Value image = graph.input(DiscriminatorBatch.IMAGE, options.channels());
         Value mask = graph.input(DiscriminatorBatch.MASK, options.classes());
 
-        Value half =
-                image.concat(image.highPass(1)).smallConv("down.0", width, 4, 2).activate(LEAKY_RELU);
+        Value half = image.concat(image.highPass(DETAIL_GAIN))
+                .smallConv("down.0", width, 4, 2)
+                .activate(LEAKY_RELU);
         Value quarter =
                 half.concat(mask.averagePool()).smallConv("down.1", width, 3, 2).activate(LEAKY_RELU);
         Value eighth = quarter.smallConv("down.2", 3 * width / 2, 3, 2).activate(LEAKY_RELU);

@@ -1,15 +1,13 @@
 package org.asyndgan.nn.architecture;
 
-import static org.asyndgan.nn.layer.Activation.HARD_TANH;
-import static org.asyndgan.nn.layer.Activation.LEAKY_RELU;
-
-import java.util.Arrays;
+import java.util.Optional;
+import java.util.SplittableRandom;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.nn.graph.Graph;
 import org.asyndgan.nn.graph.NamedTensors;
 import org.asyndgan.nn.graph.Value;
-import org.asyndgan.nn.kernel.CounterRandom;
 import org.asyndgan.nn.kernel.Initializer;
+import org.asyndgan.nn.layer.Activation;
 import org.asyndgan.nn.layer.Conv2d.Geometry;
 import org.asyndgan.nn.layer.Dropout;
 import org.asyndgan.nn.network.Muon;
@@ -17,174 +15,192 @@ import org.asyndgan.nn.network.Optimizer;
 import org.asyndgan.nn.network.Parameters;
 
 /**
- * The default generator, which adds a residual r to an enlarged draft d, as in SimGAN (Shrivastava et al. 2017):
- * ŷ = clip(d + r, −1, 1), all [B, C, H, W]. H and W must be divisible by 4.
+ * The default generator, which gives an enlarged draft d the texture of a site: ŷ = clip(d + r, −1, 1), all [B, C, H, W].
  *
- * <p>Its residual blocks work at a quarter of the resolution, and the noise enters there, so that it becomes structure
- * instead of grain. The network starts at r = 0. It should see the mask only if the draft is too coarse to hold the thinnest
- * class; otherwise it would draw a rim around organs. It has no normalisation, which would
- * remove the draft's brightness and contrast.
+ * <p>The residual r is a weighted sum of fixed maps: two frequency bands of the draft, which sharpen or soften it, and two
+ * of white noise, which add grain. A perceptron chooses the weights for each pixel, from the site and from the draft there.
+ * No spatial filter is learnt. A discriminator that misses fine detail drives such filters to amplify one frequency, which
+ * gives hatching, and their zero padding gives lines along the borders.
+ *
+ * <p>If the draft is too coarse to hold the thinnest class, the bands of the mask are added too. Otherwise the refiner must
+ * not see the mask, because it would add a rim around organs.
  */
-public record Refiner(GeneratorArchitecture.Options options) implements GeneratorArchitecture {
+public record Refiner(GeneratorArchitecture.Options options) implements ResidualGenerator {
 
     private static final String DRAFT = "draft";
     private static final String MASK = "mask";
-    static final String SITE = "site";
+    private static final String SITE = "site";
     private static final String NOISE = "noise";
-    private static final String RESIDUAL = "residual";
 
-    private static final int NOISE_MAPS = 4;
-    private static final float NOISE_GAIN = 0.2f;
-    private static final float RESIDUAL_GAIN = 0.3f;
-    private static final double EMBEDDING_DEVIATION = 0.1;
+    /** Brings the bands of a draft to about the range of the draft itself. */
+    private static final float DETAIL_GAIN = 10;
 
-    /** Muon's learning rate is 0.003 by default. */
-    private static final double RELATIVE_MUON_RATE = 6;
+    /** The same for the bands of a mask, and for the coarser band of the noise. */
+    private static final float BAND_GAIN = 3;
 
-    /** The weight of the loss on the residual's block means, and the side of a block in pixels of the draft. */
-    private static final double COARSE_WEIGHT = 3;
+    /** Fine detail up to this size has a weight of its own, so that a draft can lose its grain and keep its edges. */
+    private static final float MAX_FAINT_DETAIL = 0.05f;
 
-    private static final int COARSE_SIDE = 8;
+    /** Lets Adam move the weights of the bands across their ranges within a few hundred steps. */
+    private static final float HEAD_GAIN = 8;
+
+    /** The grain has the deviation 0.1 · softplus(head − 3.5), so it starts below one grey level. */
+    private static final float GRAIN = 0.1f;
+
+    private static final float GRAIN_OFFSET = -3.5f;
+
+    /** The grain grows with the brightness, and has this share of its strength at mid-grey where the draft is black. */
+    private static final float GRAIN_ON_BLACK = 0.1f;
+
+    private static final float OUTLINE_GAIN = 0.3f;
+
+    /** The passes of the binomial filter between the fine band and the end of the coarse one. */
+    private static final int COARSE_PASSES = 5;
+
+    /** Limits the graph's size for very large images. */
+    private static final int MAX_MASK_PASSES = 26;
 
     @Override
     public NamedTensors inputs(Condition condition) {
-        NamedTensors inputs = NamedTensors.of(DRAFT, condition.draft());
+        NamedTensors inputs = NamedTensors.of(DRAFT, condition.draft()).with(NOISE, noise(condition));
         if (options.seesMask()) {
             inputs = inputs.with(MASK, condition.mask().channels(1, options.classes()));
         }
-        return withNoiseAndSite(inputs, condition);
+        return options.siteCode() == 0 ? inputs : inputs.with(SITE, condition.scaledSiteCode());
     }
 
-    /** Adds the noise, and the input {@link #SITE} if the run has a site code. */
-    NamedTensors withNoiseAndSite(NamedTensors inputs, Condition condition) {
-        int length = options.siteCode();
-        NamedTensors noisy = inputs.with(NOISE, noise(condition));
-        return length == 0 ? noisy : noisy.with(SITE, condition.siteCode().times(1 / Math.sqrt(length)));
-    }
-
-    /** Standard normal noise [1, 4, H, W]. It is constant in blocks of 4 × 4 pixels, because all inputs have one size. */
     private FloatTensor noise(Condition condition) {
-        int height = condition.mask().dim(2);
-        int width = condition.mask().dim(3);
-        int block = sizeMultiple();
-        var below = new CounterRandom(condition.seed(), (long) condition.height());
-        var above = new CounterRandom(condition.seed(), (long) condition.height() + 1);
-        double ofAbove = StrictMath.sin(condition.height() % 1 * Math.PI / 2);
-        double ofBelow = Math.sqrt(1 - ofAbove * ofAbove);
-        float[] values = new float[NOISE_MAPS * height * width];
-        for (int row = 0; row < values.length; row += block * width) {
-            for (int at = row; at < row + width; at += block) {
-                Arrays.fill(
-                        values, at, at + block, (float) (ofBelow * below.gaussian(at) + ofAbove * above.gaussian(at)));
-            }
-            for (int copy = 1; copy < block; copy++) {
-                System.arraycopy(values, row, values, row + copy * width, width);
-            }
-        }
-        return FloatTensor.adopt(values, 1, NOISE_MAPS, height, width);
+        FloatTensor draft = condition.draft();
+        var random = new SplittableRandom(condition.seed());
+        return FloatTensor.generate(i -> random.nextGaussian(), 1, grainChannels(), draft.dim(2), draft.dim(3));
+    }
+
+    /** Red, green and blue share their grain, so that it adds no colours. Other channels are separate measurements. */
+    private int grainChannels() {
+        return options.isRgb() ? 1 : options.channels();
     }
 
     @Override
     public int sizeMultiple() {
-        return 4;
+        return 1;
     }
 
     @Override
     public void forward(Graph graph) {
         Value draft = graph.input(DRAFT, options.channels());
-        // Doubling brings the contrast of a draft closer to that of the mask.
-        Value full = draft.times(2);
-        if (options.seesMask()) {
-            full = full.concat(graph.input(MASK, options.classes() - 1).blur(1));
+        Bands detail = Bands.of(draft);
+        Bands noise = Bands.of(graph.input(NOISE, grainChannels()));
+        Optional<Value> outlines = options.seesMask() ? Optional.of(outlines(graph)) : Optional.empty();
+
+        Value features = draft.times(2).concat(detail.both().times(DETAIL_GAIN).activate(Activation.HARD_TANH));
+        Value hidden = perceptron(graph, outlines.map(features::concat).orElse(features));
+
+        Value grain = grain(hidden, "grain.fine", noise.fine())
+                .plus(grain(hidden, "grain.coarse", noise.coarse().times(BAND_GAIN)));
+        if (options.isRgb()) {
+            grain = grain.concat(grain).concat(grain);
         }
-        if (options.siteCode() > 0) {
-            graph.vectorInput(SITE, options.siteCode());
+        Value faint = detail.fine()
+                .times(1 / MAX_FAINT_DETAIL)
+                .activate(Activation.HARD_TANH)
+                .times(MAX_FAINT_DETAIL);
+        Value residual = sharpening(hidden, "sharpness.faint", faint)
+                .plus(sharpening(hidden, "sharpness.edges", detail.fine().minus(faint)))
+                .plus(sharpening(hidden, "sharpness.coarse", detail.coarse()))
+                .plus(grain.times(detail.rest().plus(1 + GRAIN_ON_BLACK)));
+        if (outlines.isPresent()) {
+            residual = residual.plus(thinClasses(hidden, outlines.get()));
         }
-        refine(graph, draft, full);
+        ResidualGenerator.output(graph, draft, residual);
     }
 
-    /** Declares the layers, which see {@code full} and the graph's input {@link #SITE}, and the outputs r and ŷ. */
-    void refine(Graph graph, Value draft, Value full) {
-        int width = options.width();
-        int halfWidth = (width + 1) / 2;
-        Value half = full.smallConv("down.0", halfWidth, 4, 2);
-        Value quarter = half.activate(LEAKY_RELU).smallConv("down.1", width, 4, 2);
-        Value noise = graph.input(NOISE, NOISE_MAPS).averagePool().averagePool();
-        quarter = quarter.plus(noise.times(NOISE_GAIN).smallConv("noise", width, 1, 1));
-        for (int block = 0; block < options.blocks(); block++) {
-            quarter = block(graph, quarter, "low." + block);
-            if (options.dropout() > 0) {
-                quarter = quarter.apply(new Dropout(options.dropout(), block));
-            }
-        }
-        Value up = quarter.smallConv("up", halfWidth, 1, 1).upsample().blur(1);
-        Value residual = block(graph, up.plus(half), "high")
-                .activate(LEAKY_RELU)
-                .conv("head", Geometry.same(halfWidth, 4 * options.channels(), 3), new Initializer.Constant(0))
-                .pixelShuffle()
-                .times(RESIDUAL_GAIN);
-        graph.output(RESIDUAL, residual);
-        graph.output(IMAGE, residual.plus(draft).activate(HARD_TANH));
+    /** Splits each class of the mask into three bands, and a rest that is about as blurred as the draft. */
+    private Value outlines(Graph graph) {
+        Bands mask = Bands.of(graph.input(MASK, options.classes() - 1).blur(1));
+        double passes = options.enlargement() * options.enlargement() / 2;
+        Value rest = blurred(mask.rest(), (int) Math.min(MAX_MASK_PASSES, Math.ceil(passes)));
+        return mask.both().concat(mask.rest().minus(rest)).times(BAND_GAIN).concat(rest);
     }
 
-    /** A residual block with a bias that depends on the site. */
-    private Value block(Graph graph, Value x, String name) {
-        Value inner = x.smallConv(name + ".first", x.channels(), 3, 1);
-        if (options.siteCode() > 0) {
-            Geometry embedding = Geometry.same(options.siteCode(), x.channels(), 1);
-            inner = inner.plus(graph.inputs()
-                    .get(SITE)
-                    .conv(name + ".site", embedding, new Initializer.Normal(0, EMBEDDING_DEVIATION)));
+    private Value perceptron(Graph graph, Value features) {
+        Optional<Value> site =
+                options.siteCode() > 0 ? Optional.of(graph.vectorInput(SITE, options.siteCode())) : Optional.empty();
+        Value hidden = layer(features, site, "layer.0");
+        for (int block = 1; block < options.blocks(); block++) {
+            hidden = layer(hidden, site, "layer." + block).plus(hidden);
         }
-        return inner.activate(LEAKY_RELU)
-                .smallConv(name + ".second", x.channels(), 3, 1)
-                .plus(x);
+        return options.dropout() > 0 ? hidden.apply(new Dropout(options.dropout(), 0)) : hidden;
+    }
+
+    /** A layer whose bias depends on the site. It works at full resolution, and so has only half of the width. */
+    private Value layer(Value x, Optional<Value> site, String name) {
+        int width = (options.width() + 1) / 2;
+        Value sum = x.smallConv(name, width, 1, 1);
+        if (site.isPresent()) {
+            Geometry embedding = Geometry.same(options.siteCode(), width, 1);
+            sum = sum.plus(site.get()
+                    .conv(name + ".site", embedding, new Initializer.Normal(0, 0.1))
+                    .times(HEAD_GAIN));
+        }
+        return sum.activate(Activation.LEAKY_RELU);
+    }
+
+    /** Weights a band of the draft by −1 to 1, so that it can at most vanish or double. */
+    private static Value sharpening(Value hidden, String name, Value band) {
+        return head(hidden, name, band.channels())
+                .activate(Activation.SIGMOID)
+                .times(2)
+                .plus(-1)
+                .times(band);
+    }
+
+    private static Value grain(Value hidden, String name, Value band) {
+        return head(hidden, name, band.channels())
+                .plus(GRAIN_OFFSET)
+                .softplus()
+                .times(GRAIN)
+                .times(band);
+    }
+
+    private static Value head(Value hidden, String name, int outputs) {
+        return hidden.conv(name, Geometry.same(hidden.channels(), outputs, 1), new Initializer.Constant(0))
+                .times(HEAD_GAIN);
+    }
+
+    /** Has no bias, so it adds nothing far from the labels. */
+    private Value thinClasses(Value hidden, Value outlines) {
+        var small = new Initializer.Uniform(1 / Math.sqrt(outlines.channels()));
+        return outlines.unbiasedConv("outlines", hidden.channels(), 1, small)
+                .times(hidden)
+                .unbiasedConv("contrast", options.channels(), 1, new Initializer.Constant(0))
+                .times(OUTLINE_GAIN);
+    }
+
+    /** Each pass adds ½ to the variance of the filter. */
+    private static Value blurred(Value maps, int passes) {
+        Value result = maps;
+        for (int pass = 0; pass < passes; pass++) {
+            result = result.blur(1);
+        }
+        return result;
     }
 
     @Override
     public Optimizer optimizer(Parameters parameters) {
-        return Muon.adversarial(
-                parameters, "(down\\.\\d|noise|up|.*\\.first|.*\\.second)\\.weight", RELATIVE_MUON_RATE);
+        return Muon.adversarial(parameters, "(layer\\.\\d+|outlines)\\.weight", RELATIVE_MUON_RATE);
     }
 
-    @Override
-    public double distanceFromDraft(NamedTensors outputs) {
-        FloatTensor residual = outputs.get(RESIDUAL);
-        return residual.norm() / Math.sqrt(residual.size());
-    }
+    /** Maps as the sum of their detail of about one pixel, that of about three, and a smooth rest. */
+    private record Bands(Value fine, Value coarse, Value rest) {
 
-    /**
-     * Keeps the image near its draft. The loss is the mean square of r, plus 3 times that of its means over blocks of 8 × 8
-     * pixels of the draft, which is an eighth of the image's side by default.
-     */
-    @Override
-    public NamedTensors penaltyGradient(NamedTensors outputs) {
-        FloatTensor residual = outputs.get(RESIDUAL);
-        int block = (int) Math.max(1, Math.round(COARSE_SIDE * options.enlargement()));
-        int height = residual.dim(2);
-        int width = residual.dim(3);
-        float[] means = residual.toArray();
-        for (int c = 0; c < residual.dim(0) * residual.dim(1); c++) {
-            for (int top = 0; top < height; top += block) {
-                for (int left = 0; left < width; left += block) {
-                    int first = (c * height + top) * width + left;
-                    replaceByMean(means, first, width, Math.min(block, height - top), Math.min(block, width - left));
-                }
-            }
+        static Bands of(Value maps) {
+            Value smooth = maps.blur(1);
+            Value rest = blurred(smooth, COARSE_PASSES);
+            return new Bands(maps.minus(smooth), smooth.minus(rest), rest);
         }
-        FloatTensor sum = residual.plus(COARSE_WEIGHT, FloatTensor.adopt(means, residual.shape()));
-        return NamedTensors.of(RESIDUAL, sum.times(2.0 / residual.size()));
-    }
 
-    private static void replaceByMean(float[] values, int first, int stride, int rows, int columns) {
-        float sum = 0;
-        for (int row = 0; row < rows; row++) {
-            for (int column = 0; column < columns; column++) {
-                sum += values[first + row * stride + column];
-            }
-        }
-        for (int row = 0; row < rows; row++) {
-            Arrays.fill(values, first + row * stride, first + row * stride + columns, sum / (rows * columns));
+        Value both() {
+            return fine.concat(coarse);
         }
     }
 }

@@ -5,16 +5,20 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.IntUnaryOperator;
 import org.asyndgan.base.ChannelLimit;
 import org.asyndgan.base.Sha256;
+import org.asyndgan.nn.architecture.Upscaler;
 import org.asyndgan.nn.kernel.Parameter;
+import org.asyndgan.nn.network.Network;
 
 /**
- * The weights from which every {@link Denoiser} starts. They are public, and have learnt only from drawn images.
+ * The weights from which every {@link Denoiser} starts, and those of the {@link Upscaler}. They are public, and have learnt
+ * only from drawn images.
  *
- * <p>They belong to the {@link #ARCHITECTURE} with the most channels. A denoiser with fewer channels takes the weights of
+ * <p>The denoiser's belong to the {@link #ARCHITECTURE} with the most channels. A denoiser with fewer channels takes the weights of
  * the first ones. One with more labels or styles repeats them, and fine-tuning tells them apart. Immutable.
  */
 public final class PretrainedWeights {
@@ -22,16 +26,17 @@ public final class PretrainedWeights {
     public static final Denoiser ARCHITECTURE = new Denoiser(ChannelLimit.MAX, 4, 1);
 
     /** The file's name, in this package's resources and in the output of {@code asyndgan pretrain}. */
-    public static final String FILE = "pretrained-denoiser.f32";
+    public static final String FILE = "pretrained.f32";
 
     private final float[] values;
     private final String checksum;
 
-    /** Copies the parameters of a network of the {@link #ARCHITECTURE}. */
+    /** Copies the parameters of a network of the {@link #ARCHITECTURE}, followed by those of an {@link Upscaler}. */
     public PretrainedWeights(float[] values) {
-        if (values.length != ARCHITECTURE.parameterCount()) {
-            throw new IllegalArgumentException("The pre-trained denoiser has " + ARCHITECTURE.parameterCount()
-                    + " weights, but " + values.length + " were given");
+        int count = ARCHITECTURE.parameterCount() + new Upscaler().parameterCount();
+        if (values.length != count) {
+            throw new IllegalArgumentException(
+                    "The pre-trained networks have " + count + " weights, but " + values.length + " were given");
         }
         this.values = values.clone();
         this.checksum = Sha256.hex(toBytes());
@@ -49,7 +54,7 @@ public final class PretrainedWeights {
         return new PretrainedWeights(values);
     }
 
-    /** Returns the content of the file: little-endian float32 values, in the order of the architecture's layout. */
+    /** Returns the content of the file: little-endian float32 values, in the order of the constructor. */
     public byte[] toBytes() {
         ByteBuffer bytes = ByteBuffer.allocate(values.length * Float.BYTES).order(ByteOrder.LITTLE_ENDIAN);
         bytes.asFloatBuffer().put(values);
@@ -70,6 +75,13 @@ public final class PretrainedWeights {
         }
         var network = new DenoisingNetwork(architecture, 0);
         network.parameters().assign(weights);
+        return network;
+    }
+
+    /** Opens the upscaler on the current engine. The caller closes it. */
+    public Network openUpscaler() {
+        Network network = new Upscaler().open(0);
+        network.parameters().assign(Arrays.copyOfRange(values, ARCHITECTURE.parameterCount(), values.length));
         return network;
     }
 

@@ -72,6 +72,11 @@ public final class Value {
         return conv(name, Geometry.strided(channels, outputs, kernel, stride, (kernel - 1) / 2), weights);
     }
 
+    /** Declares and applies a zero-padded convolution of stride 1 without a bias, which maps 0 to 0. */
+    public Value unbiasedConv(String name, int outputs, int kernel, Initializer weights) {
+        return apply(new Conv2d(parameters(), name, Geometry.same(channels, outputs, kernel), false, weights));
+    }
+
     /** Declares and applies an {@link InstanceNorm}. */
     public Value norm(String name, Activation activation, Initializer scales) {
         return apply(new InstanceNorm(parameters(), name, channels, activation, scales));

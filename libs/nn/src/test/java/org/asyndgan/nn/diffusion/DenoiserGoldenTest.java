@@ -82,8 +82,7 @@ class DenoiserGoldenTest {
 
     @Test
     void samples() {
-        FloatTensor images =
-                NoiseSchedule.karras(4).sample(network::denoise, batch, (round, sigma) -> uniform(3, round, SHAPE));
+        FloatTensor images = NoiseSchedule.karras(4).sample(network::denoise, batch, level -> uniform(3, level, SHAPE));
 
         assertThat(relativeError(images, "sample")).isLessThan(1e-5);
     }

@@ -48,12 +48,12 @@ class DiffusionTest {
         var schedule = new NoiseSchedule(List.of(4f, 2f, 1f));
 
         List<Float> next = IntStream.range(0, 3)
-                .mapToObj(round -> new NoiseSchedule.State(round, column(3), column(0)))
+                .mapToObj(level -> new NoiseSchedule.State(level, column(3), column(0)))
                 .map(state ->
                         schedule.advance(state, column(1), column(1)).images().at(0))
                 .toList();
 
-        // Halving σ keeps ¼ of the distance to the estimate, which is 1 in round 0 and 1 + (1 − 0) / 2 in round 1.
+        // Halving σ keeps ¼ of the distance to the estimate, which is 1 at level 0 and 1 + (1 − 0) / 2 at level 1.
         assertThat((double) next.get(0)).isCloseTo(1 + 2.0 / 4 + 2 * Math.sqrt(0.75), within(1e-6));
         assertThat((double) next.get(1)).isCloseTo(1.5 + 1.5 / 4 + Math.sqrt(0.75), within(1e-6));
         assertThat(next.get(2)).isEqualTo(1);

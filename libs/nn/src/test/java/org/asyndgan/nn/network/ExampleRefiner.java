@@ -13,7 +13,7 @@ import org.asyndgan.nn.layer.Conv2d.Geometry;
 /** A generator with three inputs, additive skips and two outputs, one of which is also used inside. */
 public record ExampleRefiner(GeneratorArchitecture.Options options) implements GeneratorArchitecture {
 
-    public static final ExampleRefiner SMALL = new ExampleRefiner(new Options(3, 2, 1, 4, 1, 0, 1, false));
+    public static final ExampleRefiner SMALL = new ExampleRefiner(new Options(3, 2, 1, 4, 1, 0, 1, false, false));
 
     @Override
     public NamedTensors inputs(Condition condition) {

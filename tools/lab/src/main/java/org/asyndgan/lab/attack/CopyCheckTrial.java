@@ -165,6 +165,6 @@ final class CopyCheckTrial {
                 GeneratorVersion.INITIAL,
                 List.of(use),
                 FloatTensor.stack(List.of(image)),
-                isDraft ? List.of(new NoiseLevel(NoiseLevel.ROUNDS - 1)) : List.of()));
+                isDraft ? List.of(new NoiseLevel(NoiseLevel.COUNT - 1)) : List.of()));
     }
 }

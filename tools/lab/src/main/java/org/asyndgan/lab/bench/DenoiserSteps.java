@@ -50,7 +50,7 @@ final class DenoiserSteps {
     }
 
     void sample() {
-        NoiseSchedule.DEFAULT.sample(network::denoise, conditions(), (round, sigma) -> noise());
+        NoiseSchedule.DEFAULT.sample(network::denoise, conditions(), level -> noise());
     }
 
     private NoisyBatch conditions() {

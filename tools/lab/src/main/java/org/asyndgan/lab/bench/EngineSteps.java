@@ -57,13 +57,20 @@ public class EngineSteps {
     private static Runnable refiner(Size size) {
         int code = RunSettings.DEFAULT.generator().siteCode();
         GeneratorArchitecture architecture = GeneratorKind.REFINER.architecture(new GeneratorArchitecture.Options(
-                CLASSES, code, size.channels(), size.width(), size.depth(), 0, 4, /* seesMask= */ true));
+                CLASSES,
+                code,
+                size.channels(),
+                size.width(),
+                size.depth(),
+                0,
+                4,
+                /* seesMask= */ true,
+                /* isRgb= */ false));
         var condition = new GeneratorArchitecture.Condition(
                 masks(size, CLASSES).rows(0, 1),
                 randomTensor(1, size, size.channels()).rows(0, 1),
                 FloatTensor.generate(i -> 1, 1, code, 1, 1),
-                1,
-                0);
+                1);
         NamedTensors inputs =
                 NamedTensors.concatRows(Collections.nCopies(size.batch(), architecture.inputs(condition)));
         var gradient = NamedTensors.of(GeneratorArchitecture.IMAGE, randomTensor(2, size, size.channels()));

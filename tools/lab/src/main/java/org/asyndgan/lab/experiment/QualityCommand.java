@@ -74,7 +74,11 @@ public final class QualityCommand implements Callable<Integer> {
                     "Instead scores the images of these stages, and writes their contact sheets: ${COMPLETION-CANDIDATES}.")
     private List<Stage> stages = List.of();
 
-    @Option(names = "--seeds", paramLabel = "N", description = "U-Nets per stage (${DEFAULT-VALUE}).")
+    @Option(
+            names = "--seeds",
+            paramLabel = "N",
+            description =
+                    "U-Nets per stage, or 0 for only the sheets and the differences between slices (${DEFAULT-VALUE}).")
     private int seeds = 1;
 
     @Option(
@@ -87,10 +91,10 @@ public final class QualityCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        if (seeds < 1) {
-            throw new IllegalArgumentException("--seeds " + seeds + " must be 1 or more");
+        if (seeds < 0) {
+            throw new IllegalArgumentException("--seeds " + seeds + " must be 0 or more");
         }
-        if (stages.isEmpty() && (seeds > 1 || samples != null)) {
+        if (stages.isEmpty() && (seeds != 1 || samples != null)) {
             throw new IllegalArgumentException("--seeds and --generator-samples need --stages");
         }
         if (!stages.isEmpty() && data != null) {
@@ -192,8 +196,7 @@ public final class QualityCommand implements Callable<Integer> {
         RunSettings run = folder.run();
         RunSettings longer = run.with(
                 "segmentation.steps", RoundSchedule.totalSteps(run, data.sites().size()));
-        List<UNetScore> scores =
-                new ArrayList<>(data.scoresIn(folder.stateOf(WorkerCommands.SEGMENTER)));
+        List<UNetScore> scores = new ArrayList<>(data.scoresIn(folder.stateOf(WorkerCommands.SEGMENTER)));
         scores.add(score(
                 TrainingSet.REAL_ALL, data.baselines(longer, folder.path().resolve("baselines-long")), longer, screen));
         Comparison usual = data.baselines(run, folder.path().resolve("baselines"));

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -25,6 +26,7 @@ import org.asyndgan.discriminator.worker.SiteSecret;
 import org.asyndgan.generator.algorithm.dataset.GeneratorFile;
 import org.asyndgan.generator.algorithm.dataset.SyntheticDataset;
 import org.asyndgan.generator.algorithm.image.CaseRenderer;
+import org.asyndgan.generator.algorithm.image.CaseRenderer.Stages;
 import org.asyndgan.imaging.dataset.CaseFiles;
 import org.asyndgan.imaging.dataset.ClassTable;
 import org.asyndgan.imaging.dataset.SiteDataset;
@@ -55,9 +57,10 @@ record StageImages(RunFolder folder, LocalData data, GeneratorFile generator, Ru
         return switch (stage) {
             case REAL -> read(data.sites());
             case DENOISERS -> fromDenoisers();
-            case DRAFT -> drafts(run.with("generator.realMasks", true));
-            case NEW_MASKS -> drafts(run);
-            case REFINER -> rendered(run, CaseRenderer::network);
+            case DRAFT -> rendered(run.with("generator.realMasks", true), CaseRenderer::network, Stages::drafts);
+            case NEW_MASKS -> rendered(run, CaseRenderer::network, Stages::drafts);
+            case UPSCALER -> withoutGradients();
+            case REFINER -> rendered(run, CaseRenderer::network, Stages::finished);
             case EXPORT ->
                 read(List.of(SiteFolder.open(SyntheticFolder.of(folder.path()).path())));
         };
@@ -78,8 +81,11 @@ record StageImages(RunFolder folder, LocalData data, GeneratorFile generator, Ru
                             files.stream().map(one -> one.with(Split.TRAIN)).toList()),
                     classes,
                     run.with("image.body", false).dataset());
-            images.imagesByPatient()
-                    .forEach(own -> cases.add(new LazyList<>(own.size(), i -> images.sample(own.get(i), own.get(i)))));
+            IntStream.range(0, images.trainSize())
+                    .boxed()
+                    .collect(Collectors.groupingBy(images::firstSlice, TreeMap::new, Collectors.toList()))
+                    .values()
+                    .forEach(own -> cases.add(new LazyList<>(own.size(), i -> images.sample(own.get(i), own.get(0)))));
         }
         return cases;
     }
@@ -121,24 +127,26 @@ record StageImages(RunFolder folder, LocalData data, GeneratorFile generator, Ru
         }));
     }
 
-    /** An untrained refiner adds nothing. */
-    private List<List<TrainingSample>> drafts(RunSettings planned) {
+    private List<List<TrainingSample>> withoutGradients() {
         try (Network untrained = run.generatorNetwork().open(0)) {
-            return rendered(planned, trained -> untrained);
+            return rendered(run, trained -> untrained, Stages::finished);
         }
     }
 
-    private List<List<TrainingSample>> rendered(RunSettings planned, Function<CaseRenderer, Network> refiner) {
+    private List<List<TrainingSample>> rendered(
+            RunSettings planned,
+            Function<CaseRenderer, Network> refiner,
+            Function<Stages, List<TrainingSample>> stage) {
         List<List<TrainingSample>> cases = new ArrayList<>();
         try (CaseRenderer trained = CaseRenderer.open(run, generator.schedule(), generator.weights())) {
             var renderer = new CaseRenderer(run, refiner.apply(trained), trained.draft(), generator.schedule());
             Progress.forEach(
                     "cases",
                     data.datasetPlan(folder, planned, sites).cases(),
-                    one -> cases.add(packed(renderer.render(
+                    one -> cases.add(packed(stage.apply(renderer.stages(
                             one.mask(),
                             generator.style(one.style().slug()),
-                            SyntheticDataset.noise(run, cases.size())))));
+                            SyntheticDataset.noise(run, cases.size()))))));
         }
         return cases;
     }
@@ -157,6 +165,9 @@ record StageImages(RunFolder folder, LocalData data, GeneratorFile generator, Ru
         DRAFT,
         /** The draft network, on the masks of the data set. */
         NEW_MASKS,
+        /** The finished images without the discriminators' training: the upscaler, and an untrained refiner. */
+        UPSCALER,
+        /** The finished images. */
         REFINER,
         /** The exported files, which are read and normalised like a site's. */
         EXPORT

@@ -1,11 +1,14 @@
 package org.asyndgan.lab.experiment;
 
 import java.util.ArrayList;
+import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.stream.DoubleStream;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.commons.math3.util.MathArrays;
 import org.asyndgan.base.EvenlySpaced;
+import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.LazyList;
 import org.asyndgan.base.Progress;
 import org.asyndgan.cli.plan.LocalData;
@@ -57,9 +60,27 @@ record StageScores(RunFolder folder, LocalData data, RunSettings run, int seeds)
                     .write(
                             "stages/" + stage + ".png",
                             file -> ContactSheet.write(file, List.of(shown), SHEET_ROWS, run));
+            if (run.image().sliceSpacing() > 0 && stage != Stage.DENOISERS) {
+                double ratio = sliceDifference(cases) / sliceDifference(images.of(Stage.REAL));
+                screen.note(
+                        "Neighbouring slices differ " + TextTable.decimal(ratio, 2) + " times as much as real ones.");
+            }
             rows.addAll(rows(stage, cases, screen));
         }
         return new TextTable(HEADER, rows);
+    }
+
+    /** The mean absolute difference between the neighbouring slices of volumes. */
+    static double sliceDifference(List<List<TrainingSample>> volumes) {
+        var differences = new DoubleSummaryStatistics();
+        for (List<TrainingSample> volume : volumes) {
+            for (int z = 1; z < volume.size(); z++) {
+                FloatTensor change =
+                        volume.get(z).image().plus(-1, volume.get(z - 1).image());
+                IntStream.range(0, change.size()).forEach(i -> differences.accept(Math.abs(change.at(i))));
+            }
+        }
+        return differences.getAverage();
     }
 
     private List<List<String>> rows(Stage stage, List<List<TrainingSample>> cases, Screen screen) {

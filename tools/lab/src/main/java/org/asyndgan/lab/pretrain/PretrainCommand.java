@@ -22,7 +22,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "pretrain",
         description = {
-            "Pre-trains the denoiser on drawn images, which show no patient. The result ships with the product.",
+            "Pre-trains the denoiser and the upscaler on drawn images, which show no patient. The result ships with the product.",
             "Runs on one thread. Repeat the command to resume it."
         },
         footer = "  ./asyndgan pretrain --steps 200 --test samples/nuclei/tissue")
@@ -83,7 +83,7 @@ public final class PretrainCommand implements Callable<Integer> {
                     training.save(checkpoint);
                 }
             }
-            return training.weights();
+            return training.finish();
         }
     }
 }

@@ -1,6 +1,7 @@
 package org.asyndgan.lab.pretrain;
 
 import java.io.IOException;
+import java.nio.FloatBuffer;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -28,6 +29,7 @@ import org.asyndgan.nn.network.SafeTensors;
 final class Pretraining implements AutoCloseable {
 
     private static final int BATCH_SIZE = 8;
+    private static final int STEPS_PER_UPSCALER_STEP = 12;
 
     /** One of these is chosen in each step. Most data has one to four channels. */
     private static final int[] CHANNELS = {
@@ -69,9 +71,14 @@ final class Pretraining implements AutoCloseable {
         return loss;
     }
 
-    /** The average of the latest weights. */
-    PretrainedWeights weights() {
-        return new PretrainedWeights(trainer.averagedWeights());
+    /** Trains the upscaler, and returns it with the average of the denoiser's latest weights. */
+    PretrainedWeights finish() {
+        float[] denoiser = trainer.averagedWeights();
+        float[] upscaler = UpscalerTraining.train(seed.at("upscaler"), Math.max(1, maxSteps / STEPS_PER_UPSCALER_STEP));
+        return new PretrainedWeights(FloatBuffer.allocate(denoiser.length + upscaler.length)
+                .put(denoiser)
+                .put(upscaler)
+                .array());
     }
 
     void save(Path file) throws IOException {

@@ -119,8 +119,10 @@ class AttackCommandIT {
     }
 
     private void train() throws IOException {
-        Path runFile = Files.writeString(folder.resolve("small-draft.json"), "{\"draft\": {\"size\": 16}, \"batchSize\": 2,"
- + " \"generator\": {\"width\": 4}, \"discriminator\": {\"width\": 4}, \"segmentation\": {\"width\": 4}}");
+        Path runFile = Files.writeString(
+                folder.resolve("small-draft.json"),
+                "{\"draft\": {\"size\": 16}, \"batchSize\": 2,"
+                        + " \"generator\": {\"width\": 4}, \"discriminator\": {\"width\": 4}, \"segmentation\": {\"width\": 4}}");
         String[] train = {
             "train",
             "--data=" + folder.resolve("data"),

@@ -28,7 +28,7 @@ class PretrainingTest {
             training.save(out.resolve("interrupted"));
             training.step();
             training.step();
-            undisturbed = training.weights().toBytes();
+            undisturbed = training.finish().toBytes();
         }
 
         assertThat(pretrain(out, 1)).isZero();
