@@ -68,7 +68,9 @@ public final class SiteExamples {
             int image = (2 * i + 1) * real.trainSize() / (2 * masks.size());
             CaseMask mask = masks.get(i);
             Stages stages = renderer.stages(
-                    mask, style, new Seed(run.seed()).at("report").at(i));
+                    mask,
+                    style,
+                    new Seed(run.seed()).at("report").at(style.site().slug()).at(i));
             List<LabelMap> labels =
                     new LazyList<>(mask.depth(), z -> run.classLayout().toLabels(mask.slice(z)));
             List<TrainingSample> own = spacing > 0 ? volumeOf(real, image) : List.of(real.centredSample(image));

@@ -213,9 +213,10 @@ final class DenoiserTrial {
 
     /** What is wrong with the sites. */
     enum Weakness {
-        SLICES_WITHOUT_IDS,
+        /** The control comes first, because the other rows mean nothing if the attacks fail on it. */
+        NO_GUARD,
         FRAMES_WITHOUT_IDS,
-        RARE_CLASS,
-        NO_GUARD
+        SLICES_WITHOUT_IDS,
+        RARE_CLASS
     }
 }
