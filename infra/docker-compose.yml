@@ -70,7 +70,7 @@ x-site: &site-settings
 
 services:
   kafka:
-    image: ${KAFKA_IMAGE:-apache/kafka:4.3.1}
+    image: ${KAFKA_IMAGE:-apache/kafka:4.3.2}
     <<: *security
     restart: on-failure
     mem_limit: 2g

@@ -44,7 +44,7 @@ final class ComposeFile {
               # The listeners are in broker/server.properties.
               broker:
                 <<: *server
-                image: ${KAFKA_IMAGE:-apache/kafka:4.3.1}
+                image: ${KAFKA_IMAGE:-apache/kafka:4.3.2}
                 network_mode: host
                 stop_grace_period: 1m
                 tmpfs: ["/tmp:exec,mode=1777", "/opt/kafka/config:uid={uid}", "/opt/kafka/logs:uid={uid}"]
