@@ -6,7 +6,6 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Collectors;
 import org.asyndgan.segmentation.evaluation.TextTable;
 
@@ -69,14 +68,6 @@ public final class Html {
     /** Puts a caption above {@linkplain Picture pictures}. */
     public static String figure(String caption, String pictures) {
         return "<figure><figcaption>" + escaped(caption) + "</figcaption>" + pictures + "</figure>";
-    }
-
-    /** Lays out rows of {@linkplain Picture pictures}, keyed by caption, in the map's order. */
-    public static String pictures(Map<String, List<String>> rows) {
-        StringBuilder table = new StringBuilder("<div class=\"card\"><table class=\"pictures\">");
-        rows.forEach((caption, row) -> table.append(
-                "<tr><th>" + escaped(caption) + "</th><td>" + String.join("</td><td>", row) + "</td></tr>\n"));
-        return table + "</table></div>";
     }
 
     /** Escapes text for use in an element or a quoted attribute. */

@@ -32,11 +32,4 @@ public record CaseMemory(long kept, long reading) {
     public static long keptBytes(long pixels, DatasetSettings settings) {
         return pixels * (2L * settings.channels().size() + 1);
     }
-
-    /** The size of one sample as network input, in bytes. */
-    public static long bytesPerSample(DatasetSettings settings) {
-        return (long) settings.imageSize()
-                * settings.imageSize()
-                * (4L * settings.channels().size() + 1);
-    }
 }
