@@ -13,7 +13,7 @@ async function shown(page) {
 
 /** Waits for both charts, whose data the page requests after the run's state. */
 function charted(page) {
-  return browser.until(page, () => document.querySelector('#chart canvas') && document.querySelector('#dice-chart canvas'));
+  return browser.until(page, () => document.querySelector('#chart canvas') && document.querySelector('#unet-chart canvas'));
 }
 
 const [, , kind, url] = process.argv;
@@ -80,7 +80,7 @@ async function showsARun() {
 
   // CSV and PNG downloads.
   for (const [button, name, begin] of [['#csv', 'nuclei-adversarialLoss.csv', 'step,time,'], ['#sites-csv', 'nuclei-sites.csv', '"Site","State"'],
-    ['#dice-csv', 'nuclei-segmentation.csv', 'step,time,'], ['#png', 'nuclei-adversarialLoss.png', '\u0089PNG']]) {
+    ['#unet-csv', 'nuclei-segmentation.csv', 'step,time,'], ['#png', 'nuclei-adversarialLoss.png', '\u0089PNG']]) {
     const coming = page.waitForEvent('download');
     await page.locator(button).click();
     const download = await coming;

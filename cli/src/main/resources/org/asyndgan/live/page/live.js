@@ -10,12 +10,12 @@ const find = (id) => document.getElementById(id);
 const view = address.read();
 const sites = new Sites(find('sites'));
 const chart = new Chart(find('chart'), { height: 300, label: 'Losses over steps' });
-const diceChart = new Chart(find('dice-chart'), { height: 220, label: 'Segmentation over the trainer\'s steps' });
+const uNetChart = new Chart(find('unet-chart'), { height: 220, label: 'Segmentation over the trainer\'s steps' });
 const strip = new Strip({
   slider: find('slider'), step: find('step'), follow: find('follow'), compare: find('compare'), opacity: find('opacity'),
   brightness: find('brightness'), zoom: find('zoom'), strip: find('strip'), tools: find('strip-tools'), empty: find('no-previews'),
   swipe: find('swipe'), swipeLabel: find('swipe-label'),
-}, view, (step) => { address.keep(view); chart.mark(step); diceChart.mark(trainerStep(step)); });
+}, view, (step) => { address.keep(view); chart.mark(step); uNetChart.mark(trainerStep(step)); });
 
 let run;
 let table;
@@ -177,9 +177,9 @@ function segmentationNames() {
 }
 
 function renderSegmentation() {
-  find('dice-tools').hidden = !segmentation;
-  if (!segmentation) { diceChart.clear(); return; }
-  diceChart.show(segmentation, segmentationNames(), { axis: view.axis, marker: trainerStep(strip.current()) });
+  find('unet-tools').hidden = !segmentation;
+  if (!segmentation) { uNetChart.clear(); return; }
+  uNetChart.show(segmentation, segmentationNames(), { axis: view.axis, marker: trainerStep(strip.current()) });
 }
 
 function control(id, key, read, refreshes) {
@@ -209,9 +209,9 @@ control('series-kind', 'series', (input) => (wantedSeries = input.value), true);
 control('series-site', 'site', (input) => input.value, true);
 find('csv').addEventListener('click', () => table && save(`${run.run}-${view.series}.csv`, new Blob([csv(table, selectedSeries().names)], { type: 'text/csv' })));
 find('sites-csv').addEventListener('click', () => save(`${run.run}-sites.csv`, new Blob([sites.csv()], { type: 'text/csv' })));
-find('dice-csv').addEventListener('click', () => segmentation
+find('unet-csv').addEventListener('click', () => segmentation
   && save(`${run.run}-segmentation.csv`, new Blob([csv(segmentation, segmentationNames())], { type: 'text/csv' })));
-find('dice-png').addEventListener('click', () => diceChart.png(`${run.run}-segmentation.png`));
+find('unet-png').addEventListener('click', () => uNetChart.png(`${run.run}-segmentation.png`));
 find('png').addEventListener('click', () => chart.png(`${run.run}-${view.series}.png`));
 find('copy').addEventListener('click', async () => {
   const text = Object.entries(run.provenance).sort().map(([name, value]) => `${name}: ${value}`).join('\n');
