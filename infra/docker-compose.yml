@@ -1,6 +1,6 @@
 # Runs the whole pipeline on one machine with the bundled sample images:
 #   docker compose -f infra/docker-compose.yml up          (or docker-compose, version 1.29)
-# The results are the generator file in the volume "results", and a scored segmentation model in the volume "segmenter".
+# The results are the generator file in the volume "results", and the data set and the U-Nets in the volume "segmenter".
 # All state is in volumes and survives a restart.
 # JAVA_OPTS sets JVM options for every worker, and LOG_FORMAT=text gives readable logs.
 # STEPS, SITE_STEPS, SAMPLES, SEGMENTATION_STEPS and ROUNDS shorten the run; UNCHECKED=true accepts the useless images of a very short one.
@@ -52,7 +52,7 @@ x-run: &run
   ASYNDGAN_HTTP_PORT: "8080"
   # The host names that Prometheus uses. localhost and IP addresses are always allowed.
   ASYNDGAN_HTTP_ALLOWED_HOSTS: generator,site-cytology,site-fluorescence-a,site-fluorescence-b,site-tissue,segmenter
-  # Three scrape intervals, because the score is published just before the worker exits.
+  # Three scrape intervals, so that Prometheus gets the final metrics before a worker exits.
   ASYNDGAN_HTTP_LINGER: 15s
   ASYNDGAN_THREADS: "1"
   ASYNDGAN_LOG_FORMAT: ${LOG_FORMAT:-json}

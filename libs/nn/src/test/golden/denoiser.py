@@ -15,7 +15,7 @@ from golden import TARGET, uniform
 CHANNELS, CLASSES, STYLES, WIDTH = 3, 3, 2, 32
 SHAPE = (2, CHANNELS, 16, 32)
 STEPS = 5
-ROUNDS = 4
+LEVELS = 4
 STRIDE = 211
 
 
@@ -128,7 +128,7 @@ def progress(step):
 
 @torch.no_grad()
 def sample(denoise, means):
-    levels = torch.linspace(6 ** (1 / 7), 0.025 ** (1 / 7), ROUNDS) ** 7
+    levels = torch.linspace(6 ** (1 / 7), 0.025 ** (1 / 7), LEVELS) ** 7
     steps = (levels[:-1] / levels[1:]).log()
     x = means + levels[0] * uniform(3, 0, *SHAPE)
     previous = None

@@ -49,7 +49,7 @@ record CommandGroup(String heading, List<Entry> entries) {
                             new Entry(PlanCommand.class, "write a run file from the sites' profiles"),
                             new Entry(GeneratorCommand.class, "start or resume a run"),
                             new Entry(DatasetCommand.class, "download the synthetic data set"),
-                            new Entry(SegmentCommand.class, "train and score a U-Net, or predict masks"),
+                            new Entry(SegmentCommand.class, "train a U-Net with the sites, or predict masks"),
                             new Entry(LiveCommand.class, "serve a run's dashboard"),
                             new Entry(ReplayCommand.class, "verify a run from its log"),
                             new Entry(DeadLettersCommand.class, "list rejected records"),

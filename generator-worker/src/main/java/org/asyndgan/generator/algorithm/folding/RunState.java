@@ -150,7 +150,7 @@ public record RunState(
         return inStage(shares(weighting, this::isActive));
     }
 
-    /** The draft uses the square roots of the shares, because a small site needs as many rounds per image as a large one. */
+    /** The draft uses the shares' square roots, because a small site needs as many answers per image as a large one. */
     private Map<SiteId, Double> inStage(Map<SiteId, Double> shares) {
         if (stage() != RunStage.DRAFTING) {
             return shares;
