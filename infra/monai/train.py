@@ -110,7 +110,8 @@ def main():
 
     channels, classes, ending = describe(options.training[0])
     for folder in options.training + options.test:
-        if describe(folder) != (channels, classes, ending):
+        own_channels, own_classes, own_ending = describe(folder)
+        if (own_channels, own_classes, own_ending == ".png") != (channels, classes, ending == ".png"):
             sys.exit(f"{folder} has {describe(folder)}, but the first folder has {channels, classes, ending}. Make them agree.")
     test = [case for folder in options.test for case in read(folder, "Ts")]
     training = [case for folder in options.training for case in read(folder, "Tr")]

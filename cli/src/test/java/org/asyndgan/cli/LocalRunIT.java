@@ -84,6 +84,14 @@ class LocalRunIT {
     }
 
     @Test
+    void theReportShowsRealImagesDraftsAndFinishedImagesOfEverySite() throws IOException {
+        String[] sections = Files.readString(first.report()).split("<h3>Cases for site ", -1);
+
+        assertThat(List.of(sections).subList(1, sections.length)).hasSize(2).allSatisfy(site -> assertThat(site)
+                .contains("alt=\"real\"", "alt=\"draft\"", "alt=\"finished\""));
+    }
+
+    @Test
     void aHospitalReproducesItsThreeRowsFromTheDataSet() throws IOException {
         Path out = folder.resolve("evaluation");
 

@@ -150,7 +150,8 @@ public record RunPlanner(Preset preset, Map<String, Object> overrides) {
     private RunSettings withSteps(RunSettings run, DataProfile data) {
         RunSettings standard = preset.settings();
         if (run.generator().kind() != GeneratorKind.REFINER) {
-            return choose(run, "steps", standard.steps());
+            // The default's steps are too few for a generator that starts from nothing.
+            return choose(run, "steps", (preset == Preset.DEFAULT ? Preset.PAPER.settings() : standard).steps());
         }
         int denoisers = denoisers(run, data);
         double lengthening = Math.max(lengthening(data), lengtheningByPatients(data));

@@ -1,6 +1,7 @@
 package org.asyndgan.cli.report;
 
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.asyndgan.base.EvenlySpaced;
 import org.asyndgan.base.LazyList;
@@ -26,8 +27,10 @@ public final class SiteExamples {
     private static final int PICTURES = 3;
 
     private static final String NOTE = "Each row shows a real case, and a synthetic one that was generated for"
-            + " this report. Its finished image is its draft after enlarging, with the texture that the site's"
-            + " discriminator has taught. A volume has one row for each plane. No case was picked by its looks.";
+            + " this report. A volume has one row for each plane. No case was picked by its looks.";
+
+    private static final String STAGES_NOTE = " A draft that is smaller than the images is upscaled by a pre-trained"
+            + " network. Only the last change, to the finished image, is what the site's discriminator has taught.";
 
     private SiteExamples() {}
 
@@ -36,7 +39,8 @@ public final class SiteExamples {
         GeneratorFile generator = GeneratorFile.read(RunFolder.findResult(folder.path(), GeneratorFile.NAME));
         RunSettings run = generator.run();
         LabelMap anyLabels = run.classLayout().toLabels(generator.masks().get(0).slice(0));
-        var html = new StringBuilder(Html.note(NOTE) + Picture.legend(ClassColours.of(run, anyLabels), run));
+        String note = run.draftSteps() > 0 ? NOTE + STAGES_NOTE : NOTE;
+        var html = new StringBuilder(Html.note(note) + Picture.legend(ClassColours.of(run, anyLabels), run));
         try (CaseRenderer renderer = CaseRenderer.open(run, generator.schedule(), generator.weights())) {
             for (Style style : generator.styles()) {
                 SiteFolder site = data.sites().get(data.siteIds().indexOf(style.site()));
@@ -44,8 +48,10 @@ public final class SiteExamples {
                         ? data.loadAsShared(folder, site, run)
                                 .caseMasks(Split.TRAIN, run.image().sliceSpacing())
                         : newMasks(generator, style);
-                html.append("<h3>Cases for site " + style.site() + "</h3>");
-                html.append(ofSite(renderer, style, masks, data.loadLabelled(site, run)));
+                if (!masks.isEmpty()) {
+                    html.append("<h3>Cases for site " + style.site() + "</h3>");
+                    html.append(ofSite(renderer, style, masks, data.loadLabelled(site, run)));
+                }
             }
         }
         return html.toString();
@@ -74,10 +80,11 @@ public final class SiteExamples {
             List<LabelMap> labels =
                     new LazyList<>(mask.depth(), z -> run.classLayout().toLabels(mask.slice(z)));
             List<TrainingSample> own = spacing > 0 ? volumeOf(real, image) : List.of(real.centredSample(image));
+            UnaryOperator<List<TrainingSample>> cut =
+                    slices -> slices.isEmpty() ? slices : sections(slices, labels, spacing, run);
             html.append(rows(
                     sections(own, new LazyList<>(own.size(), z -> own.get(z).labels()), real.sliceSpacing(image), run),
-                    stages.drafts().isEmpty() ? List.of() : sections(stages.drafts(), labels, spacing, run),
-                    sections(stages.finished(), labels, spacing, run),
+                    new Stages(cut.apply(stages.drafts()), cut.apply(stages.upscaled()), cut.apply(stages.finished())),
                     run));
         }
         return html.toString();
@@ -98,14 +105,17 @@ public final class SiteExamples {
                 run.image().spacing() > 0 ? sliceSpacing / run.image().spacing() : 1);
     }
 
-    private static String rows(
-            List<TrainingSample> real, List<TrainingSample> drafts, List<TrainingSample> finished, RunSettings run) {
+    private static String rows(List<TrainingSample> real, Stages synthetic, RunSettings run) {
+        List<TrainingSample> drafts = synthetic.drafts();
+        List<TrainingSample> upscaled = synthetic.upscaled();
+        List<TrainingSample> finished = synthetic.finished();
         var html = new StringBuilder();
         for (int plane = 0; plane < Math.min(real.size(), finished.size()); plane++) {
             html.append("<div class=\"stages\">")
                     .append(Html.figure("real mask", Picture.of(real.get(plane).labels(), run)))
                     .append(figure("real", real.get(plane), run))
                     .append(drafts.isEmpty() ? "" : figure("draft", drafts.get(plane), run))
+                    .append(upscaled.equals(drafts) ? "" : figure("upscaled", upscaled.get(plane), run))
                     .append(figure("finished", finished.get(plane), run))
                     .append(Html.figure(
                             "its mask", Picture.of(finished.get(plane).labels(), run)))

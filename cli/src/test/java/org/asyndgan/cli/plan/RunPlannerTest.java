@@ -196,6 +196,11 @@ class RunPlannerTest {
     }
 
     @Test
+    void aGeneratorWithoutADraftGetsThePapersStepsAlsoInTheDefaultPreset() {
+        assertThat(plan(Map.of("generator.kind", "DIRECT")).steps()).isEqualTo(3800);
+    }
+
+    @Test
     void aSiteExpectsOnlyItsShareOfAnAsyncRun() {
         int third = (int) nuclei.trainingImages() / 3;
 

@@ -619,7 +619,7 @@ public record RunSettings(
     /** Settings of the central generator and the synthetic data set. */
     public record GeneratorSettings(
             @Help("Number of feature maps in the generator's first convolution") int width,
-            @Help("Number of blocks at the generator's lowest resolution") int blocks,
+            @Help("Number of the refiner's layers, or of another generator's residual blocks") int blocks,
             @Help("Dropout rate in the generator's blocks") double dropout,
             @Help(
                             "Generator architecture: REFINER refines a draft, DIRECT needs none, and TRANSPOSED is the network of the paper")

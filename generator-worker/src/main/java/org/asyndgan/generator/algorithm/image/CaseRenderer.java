@@ -98,12 +98,9 @@ public record CaseRenderer(RunSettings run, Network network, Optional<DraftNetwo
                 mask.depth(),
                 z -> style.hasBodies() ? mask.slice(z) : mask.frame().mirrored(inClassesOf(style, mask.slice(z))));
         if (draft.isEmpty()) {
-            return new Stages(
-                    List.of(),
-                    samples(
-                            mask,
-                            style,
-                            z -> refined(GeneratorInput.ofMask(run, shown.get(z), style.site(), seed.value()))));
+            IntFunction<FloatTensor> generated = z -> refined(GeneratorInput.ofMask(
+                    run, shown.get(z), style.site(), seed.at(z).value()));
+            return new Stages(List.of(), List.of(), samples(mask, style, generated));
         }
         List<Draft> drafts = drafts(draft.get().denoiser(), mask, style, seed.at("draft"));
         BiFunction<Integer, Draft, Condition> condition = (z, own) -> {
@@ -111,16 +108,13 @@ public record CaseRenderer(RunSettings run, Network network, Optional<DraftNetwo
             return GeneratorInput.withDraft(
                     run, slice, own, Crop.whole(slice), style, seed.at(z).value());
         };
+        IntFunction<Condition> interpolated = z -> condition.apply(z, drafts.get(z));
+        IntFunction<Condition> upscaled =
+                z -> condition.apply(z, drafts.get(z).upscaled(draft.get().upscaler()));
         return new Stages(
-                samples(
-                        mask,
-                        style,
-                        z -> condition.apply(z, drafts.get(z)).draft().row(0)),
-                samples(
-                        mask,
-                        style,
-                        z -> refined(condition.apply(
-                                z, drafts.get(z).upscaled(draft.get().upscaler())))));
+                samples(mask, style, z -> interpolated.apply(z).draft().row(0)),
+                samples(mask, style, z -> upscaled.apply(z).draft().row(0)),
+                samples(mask, style, z -> refined(upscaled.apply(z))));
     }
 
     private List<TrainingSample> samples(CaseMask mask, Style style, IntFunction<FloatTensor> image) {
@@ -190,7 +184,8 @@ public record CaseRenderer(RunSettings run, Network network, Optional<DraftNetwo
      * The slices of a case at full size.
      *
      * @param drafts enlarged only by interpolation; empty in a run without a draft
-     * @param finished after the upscaler and the refiner
+     * @param upscaled the refiner's input, which owes nothing to the discriminators; also empty in such a run
+     * @param finished the refiner's output
      */
-    public record Stages(List<TrainingSample> drafts, List<TrainingSample> finished) {}
+    public record Stages(List<TrainingSample> drafts, List<TrainingSample> upscaled, List<TrainingSample> finished) {}
 }

@@ -9,9 +9,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.nn.architecture.DiscriminatorKind;
+import org.asyndgan.nn.architecture.GeneratorArchitecture.Options;
 import org.asyndgan.nn.architecture.GeneratorKind;
 import org.asyndgan.nn.architecture.Perceptron;
+import org.asyndgan.nn.architecture.Refiner;
 import org.asyndgan.nn.architecture.UNet;
+import org.asyndgan.nn.architecture.Upscaler;
 import org.asyndgan.nn.backend.Engine;
 import org.asyndgan.nn.graph.NamedTensors;
 import org.asyndgan.nn.kernel.CounterRandom;
@@ -60,6 +63,8 @@ class BackendsAgreeTest {
                                 new UNet(1, 3, 8, 2),
                                 new UNet(1, 3, 8, 1, 2),
                                 new Perceptron(2, 3, 8, 2, 2, true),
+                                new Refiner(new Options(3, 1, 3, 8, 2, 0, 4, /* seesMask= */ true, /* isRgb= */ true)),
+                                new Upscaler(),
                                 ExampleRefiner.SMALL,
                                 ExampleDiscriminator.SMALL))
                 .flatMap(some -> some);

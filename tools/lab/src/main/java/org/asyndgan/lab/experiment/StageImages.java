@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -13,7 +12,6 @@ import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.LazyList;
 import org.asyndgan.base.Progress;
 import org.asyndgan.base.Seed;
-import org.asyndgan.cli.dataset.SyntheticFolder;
 import org.asyndgan.cli.plan.LocalData;
 import org.asyndgan.cli.plan.RunFolder;
 import org.asyndgan.discriminator.algorithm.LocalSite;
@@ -27,18 +25,15 @@ import org.asyndgan.generator.algorithm.dataset.GeneratorFile;
 import org.asyndgan.generator.algorithm.dataset.SyntheticDataset;
 import org.asyndgan.generator.algorithm.image.CaseRenderer;
 import org.asyndgan.generator.algorithm.image.CaseRenderer.Stages;
-import org.asyndgan.imaging.dataset.CaseFiles;
-import org.asyndgan.imaging.dataset.ClassTable;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.SiteFolder;
-import org.asyndgan.imaging.dataset.Split;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.Crop;
 import org.asyndgan.imaging.image.Dihedral;
 import org.asyndgan.imaging.image.DraftGrid;
+import org.asyndgan.imaging.image.Resize;
 import org.asyndgan.nn.diffusion.Diffusion;
 import org.asyndgan.nn.diffusion.Guidance;
-import org.asyndgan.nn.network.Network;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SharedMask;
 import org.asyndgan.protocol.SiteId;
@@ -55,39 +50,28 @@ record StageImages(RunFolder folder, LocalData data, GeneratorFile generator, Ru
     /** Returns the cases of a stage, each as its slices at full size and without the body class. */
     List<List<TrainingSample>> of(Stage stage) {
         return switch (stage) {
-            case REAL -> read(data.sites());
             case DENOISERS -> fromDenoisers();
-            case DRAFT -> rendered(run.with("generator.realMasks", true), CaseRenderer::network, Stages::drafts);
-            case NEW_MASKS -> rendered(run, CaseRenderer::network, Stages::drafts);
-            case UPSCALER -> withoutGradients();
-            case REFINER -> rendered(run, CaseRenderer::network, Stages::finished);
-            case EXPORT ->
-                read(List.of(SiteFolder.open(SyntheticFolder.of(folder.path()).path())));
+            case DRAFT -> rendered(run.with("generator.realMasks", true), Stages::drafts);
+            case NEW_MASKS -> rendered(run, Stages::drafts);
+            case UPSCALER -> rendered(run, Stages::upscaled);
+            case REFINER -> rendered(run, Stages::finished);
         };
     }
 
-    private List<List<TrainingSample>> read(List<SiteFolder> folders) {
-        List<List<TrainingSample>> cases = new ArrayList<>();
-        for (SiteFolder site : folders) {
-            // The export numbers its labels from 0, as nnU-Net requires.
-            ClassTable classes = data.sites().contains(site)
-                    ? run.classTable()
-                    : ClassTable.of(IntStream.range(0, run.image().labels().size())
-                            .boxed()
-                            .collect(Collectors.toCollection(TreeSet::new)));
-            List<CaseFiles> files = data.sites().contains(site) ? site.cases(Split.TRAIN) : site.cases();
-            SiteDataset images = SiteDataset.load(
-                    site.withCases(
-                            files.stream().map(one -> one.with(Split.TRAIN)).toList()),
-                    classes,
-                    run.with("image.body", false).dataset());
+    /** Returns the real training volumes, with the slice spacing of the synthetic ones. */
+    List<List<TrainingSample>> realVolumes() {
+        List<List<TrainingSample>> volumes = new ArrayList<>();
+        for (SiteFolder site : data.sites()) {
+            SiteDataset images = data.loadLabelled(site, run);
             IntStream.range(0, images.trainSize())
                     .boxed()
                     .collect(Collectors.groupingBy(images::firstSlice, TreeMap::new, Collectors.toList()))
-                    .values()
-                    .forEach(own -> cases.add(new LazyList<>(own.size(), i -> images.sample(own.get(i), own.get(0)))));
+                    .forEach((first, own) -> volumes.add(Resize.slices(
+                            new LazyList<>(own.size(), z -> images.sample(own.get(z), first)),
+                            images.sliceSpacing(first),
+                            run.image().sliceSpacing())));
         }
-        return cases;
+        return volumes;
     }
 
     /** One image for each real mask. */
@@ -127,19 +111,9 @@ record StageImages(RunFolder folder, LocalData data, GeneratorFile generator, Ru
         }));
     }
 
-    private List<List<TrainingSample>> withoutGradients() {
-        try (Network untrained = run.generatorNetwork().open(0)) {
-            return rendered(run, trained -> untrained, Stages::finished);
-        }
-    }
-
-    private List<List<TrainingSample>> rendered(
-            RunSettings planned,
-            Function<CaseRenderer, Network> refiner,
-            Function<Stages, List<TrainingSample>> stage) {
+    private List<List<TrainingSample>> rendered(RunSettings planned, Function<Stages, List<TrainingSample>> stage) {
         List<List<TrainingSample>> cases = new ArrayList<>();
-        try (CaseRenderer trained = CaseRenderer.open(run, generator.schedule(), generator.weights())) {
-            var renderer = new CaseRenderer(run, refiner.apply(trained), trained.draft(), generator.schedule());
+        try (CaseRenderer renderer = CaseRenderer.open(run, generator.schedule(), generator.weights())) {
             Progress.forEach(
                     "cases",
                     data.datasetPlan(folder, planned, sites).cases(),
@@ -158,18 +132,15 @@ record StageImages(RunFolder folder, LocalData data, GeneratorFile generator, Ru
 
     /** Each stage differs from the one before it in one respect. */
     enum Stage {
-        REAL,
         /** The sites' denoisers, on real masks. */
         DENOISERS,
         /** The draft network, on real masks. */
         DRAFT,
         /** The draft network, on the masks of the data set. */
         NEW_MASKS,
-        /** The finished images without the discriminators' training: the upscaler, and an untrained refiner. */
+        /** The finished images without the discriminators' training: the drafts after the upscaler. */
         UPSCALER,
         /** The finished images. */
-        REFINER,
-        /** The exported files, which are read and normalised like a site's. */
-        EXPORT
+        REFINER
     }
 }

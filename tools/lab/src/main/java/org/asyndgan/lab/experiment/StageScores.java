@@ -60,8 +60,8 @@ record StageScores(RunFolder folder, LocalData data, RunSettings run, int seeds)
                     .write(
                             "stages/" + stage + ".png",
                             file -> ContactSheet.write(file, List.of(shown), SHEET_ROWS, run));
-            if (run.image().sliceSpacing() > 0 && stage != Stage.DENOISERS) {
-                double ratio = sliceDifference(cases) / sliceDifference(images.of(Stage.REAL));
+            if (cases.stream().anyMatch(slices -> slices.size() > 1)) {
+                double ratio = sliceDifference(cases) / sliceDifference(images.realVolumes());
                 screen.note(
                         "Neighbouring slices differ " + TextTable.decimal(ratio, 2) + " times as much as real ones.");
             }
