@@ -118,6 +118,7 @@ public final class EvaluateCommand implements Runnable {
             screen.stage("Reading the images in " + synthetic + " and " + data);
             List<TrainingSample> samples = dataset.samples();
             dataset.requireIntactCases();
+            screen.note("The data set is from run " + dataset.run().name() + ".");
             ExperimentSettings settings = settings(dataset, screen);
             Optional<FloatTensor> model =
                     weights.flatMap(given -> finalModel(RunFolder.findModel(given), dataset.run(), screen));
@@ -219,6 +220,9 @@ public final class EvaluateCommand implements Runnable {
                 throw new IllegalArgumentException("they are " + ModelFiles.describe(file));
             }
             screen.stage(content);
+            if (!file.run().orElseThrow().name().equals(run.name())) {
+                screen.stage("Warning: the data set is from another run, " + run.name() + ".");
+            }
             return Optional.of(SegmentationTraining.weightsIn(file, run));
         } catch (IOException | IllegalArgumentException e) {
             throw new CodedException(

@@ -125,9 +125,19 @@ class EvaluateCommandTest {
         assertThat(root.resolve("out/utility.csv")).content().contains("final - own", "adapted - own");
         assertThat(printed)
                 .contains("is from run " + RUN.name() + ", and holds the final model")
-                .doesNotContain("“Both”", "“both”", "fedavg", "pre-training");
+                .doesNotContain("“Both”", "“both”", "fedavg", "pre-training", "another run");
         assertThat(segment("out/results/unets/adapted-mercy-seed1.safetensors"))
                 .contains("is from run " + RUN.name() + ", and holds the adapted final model");
+    }
+
+    @Test
+    void warnsIfTheModelAndTheDataSetAreFromDifferentRuns() throws IOException {
+        TinyTraining.in(root);
+        SyntheticFolder dataset = TestSamples.export(root, RUN.with("name", "second"), 3);
+        saveModel(TrainingSet.Kind.FINAL, "final.safetensors", dataset);
+
+        assertThat(String.join(" ", TinyTraining.printedBy(evaluateModel(dataset))))
+                .contains("The data set is from run second", "Warning: the data set is from another run");
     }
 
     @Test

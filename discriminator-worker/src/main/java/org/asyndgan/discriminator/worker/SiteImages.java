@@ -129,7 +129,6 @@ record SiteImages(
             LOG.warn("Some conventions differ from the run's, which the dry run lists count={}", differences.size());
         }
 
-        ProfileChecks.lostClasses(read.summary().profile(), settings).forEach(warning -> LOG.warn("{}", warning));
         int warnings = read.inspection().warnings().size();
         if (warnings > 0) {
             LOG.warn("The data has warnings, which `asyndgan inspect` or the dry run lists count={}", warnings);
@@ -151,8 +150,10 @@ record SiteImages(
                 differences);
     }
 
+    /** These hold measurements, and class names that can come from file names, so they are not for logs. */
     private static List<Warning> differences(RunSettings run, DataProfile site) {
         List<Warning> differences = new ArrayList<>(new Conventions(run.profile()).compare(site));
+        differences.addAll(ProfileChecks.lostClasses(site, run.dataset()));
         if (run.image().symmetry().compareTo(site.symmetryLimit()) > 0) {
             differences.add(
                     new Warning(

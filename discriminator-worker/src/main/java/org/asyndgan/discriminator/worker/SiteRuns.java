@@ -224,10 +224,11 @@ final class SiteRuns implements RunSelector {
                 if (update(runs.get(run), latest.isPresent()).is(JOINED)) {
                     latest = Optional.of(run);
                 }
-                if (isInRounds(run) && pause.isEmpty() && runs.get(run).awaitsFiles(log.history())) {
+                boolean awaitsFiles = runs.get(run).awaitsFiles(log.history());
+                if (isInRounds(run) && pause.isEmpty() && awaitsFiles) {
                     awaitModelWithoutFiles(run);
                 }
-                if (onlyRun.isPresent() && runs.get(run).review() instanceof Refusal refusal) {
+                if (onlyRun.isPresent() && !awaitsFiles && runs.get(run).review() instanceof Refusal refusal) {
                     throw new CodedException(
                             ErrorCode.RUN_MISMATCH, "Cannot join run " + run.name() + ". " + refusal.message());
                 }

@@ -38,12 +38,16 @@ import org.asyndgan.protocol.memory.MemoryLog;
 import org.asyndgan.runtime.checkpoint.SnapshotSchedule;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import java.util.HashMap;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A site's loop with a denoiser. */
 class DraftAnswersTest {
 
     private static final SiteId MERCY = new SiteId("mercy");
+
+    /** By run and samples. A training is deterministic and takes seconds, and no test changes a completed one. */
+    private static final Map<List<Object>, DenoiserTraining> TRAINED = new HashMap<>();
 
     @TempDir
     Path state;
@@ -215,7 +219,8 @@ class DraftAnswersTest {
         opened.add(site);
         masks = site.masks();
         if (hasDenoiser) {
-            training = training.or(() -> Optional.of(DenoiserTraining.completed(site.denoiserPlan())));
+            training = training.or(() -> Optional.of(TRAINED.computeIfAbsent(
+                    List.of(run, samples), key -> DenoiserTraining.completed(site.denoiserPlan()))));
             site.denoiser().load(training.orElseThrow());
         }
         var loop = new SiteLoop(

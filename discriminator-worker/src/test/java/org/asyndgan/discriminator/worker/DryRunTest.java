@@ -52,7 +52,7 @@ class DryRunTest {
     }
 
     @Test
-    void trainsTheDenoiserAndShowsItsClosestReconstructions() throws IOException {
+    void trainsTheDenoiserAndShowsItsClosestReconstructionsButBeginsNoRun() throws IOException {
         assertThat(run(Map.of()))
                 .contains(
                         "BURNED INTO",
@@ -61,6 +61,7 @@ class DryRunTest {
                         "--withhold-denoiser")
                 .contains("The site uses its denoiser", "the other half", "REAL IMAGES");
         assertThat(files("leaves/never-sent")).hasSize(4);
+        assertThat(files("state")).containsExactly("site-mercy.secret");
         assertThat(Files.getPosixFilePermissions(folder.resolve("leaves")))
                 .isEqualTo(PosixFilePermissions.fromString("rwx------"));
         assertThat(ImageIO.read(folder.resolve("leaves/never-sent/reconstruction-1.png")
@@ -84,14 +85,13 @@ class DryRunTest {
     }
 
     @Test
-    void repeatsTheIdsAndBeginsNoRun() throws IOException {
+    void repeatsTheIds() throws IOException {
         run(Map.of("asyndgan.site.withhold-denoiser", true));
         List<String> first = files("leaves/masks");
         Files.move(folder.resolve("leaves"), folder.resolve("first"));
-        run(Map.of());
+        run(Map.of("asyndgan.site.withhold-denoiser", true));
 
         assertThat(files("leaves/masks")).isEqualTo(first);
-        assertThat(files("state")).containsExactly("site-mercy.secret");
     }
 
     @Test
@@ -157,7 +157,7 @@ class DryRunTest {
 
     @Test
     void reportsThatBodyMasksOfPicturesCanShowText() {
-        assertThat(run(Map.of(), Map.of("image.body", true)))
+        assertThat(run(Map.of("asyndgan.site.withhold-denoiser", true), Map.of("image.body", true)))
                 .contains("bright areas of the picture", "burned-in text")
                 .doesNotContain("the patient's outline");
     }

@@ -231,15 +231,37 @@ class SiteImagesTest {
     @Test
     void keepsClassesThatAreNamedAfterFilesOutOfLoggedErrors() throws IOException {
         accepted = List.of();
+        nameTheClassAfterAFile();
+        RunSettings run = RUN.with("image.classNames", List.of("background", "liver"));
+
+        assertThatThrownBy(() -> read(run, 0)).hasMessageContainingAll("doe-lesion", "liver", "ADG-503");
+        assertThat(logged(run, 0)).hasMessageContaining("ADG-503");
+    }
+
+    @Test
+    void logsNoClassNameOrMeasurementIfTheRunIsTooCoarseForAClass() throws IOException {
+        nameTheClassAfterAFile();
+        var log = new ListAppender<ILoggingEvent>();
+        log.start();
+        Logger logger = (Logger) LoggerFactory.getLogger("org.asyndgan.discriminator");
+
+        logger.addAppender(log);
+        SiteImages images = read(RUN.with("image.spacing", 16.0), 0);
+        logger.detachAppender(log);
+
+        assertThat(log.list)
+                .extracting(ILoggingEvent::getFormattedMessage)
+                .noneMatch(line -> line.contains("doe-") || line.contains("spacing"))
+                .anyMatch(line -> line.contains("conventions"));
+        assertThat(images.differences().toString()).contains("doe-lesion", "narrower than one pixel");
+    }
+
+    private void nameTheClassAfterAFile() throws IOException {
         Files.delete(folder.resolve("data/dataset.json"));
         for (int i = 0; i < 2; i++) {
             Files.delete(folder.resolve("data/labels/doe-" + i + ".nii"));
             write("labels/doe-" + i + "/doe-lesion.nii", p -> distance(p) < 4 ? 1 : 0);
         }
-        RunSettings run = RUN.with("image.classNames", List.of("background", "liver"));
-
-        assertThatThrownBy(() -> read(run, 0)).hasMessageContainingAll("doe-lesion", "liver", "ADG-503");
-        assertThat(logged(run, 0)).hasMessageContaining("ADG-503");
     }
 
     @Test

@@ -95,6 +95,20 @@ class SiteRunsTest implements ReviewedRuns.Reviewer, Announcer.Manifests {
     }
 
     @Test
+    void aSiteThatServesOnlyOneRunAlsoWaitsForItsFilesAndStoresTheModel() {
+        joined(WITH_ROUNDS);
+        hasChangedFiles = true;
+        isModelPublished = true;
+        SiteRuns runs = start(Approval.MANUAL, Optional.of("old"));
+        runs.finished(Set.of("old"));
+
+        selectAfter(Duration.ZERO, runs);
+
+        assertThat(storedModels).isEqualTo(1);
+        assertThat(published).last().asString().contains("paused", "ADG-452");
+    }
+
+    @Test
     void aSiteThatAPersonHasPausedStoresNoModel() {
         SiteRuns runs = inRoundsWithChangedFiles();
         isModelPublished = true;
@@ -737,8 +751,11 @@ class SiteRunsTest implements ReviewedRuns.Reviewer, Announcer.Manifests {
     }
 
     private SiteRuns start(Approval approval) {
-        return new SiteRuns(
-                this, this, this::fetchModel, person(), approval, Optional.empty(), new WorkerHealth(), clock);
+        return start(approval, Optional.empty());
+    }
+
+    private SiteRuns start(Approval approval, Optional<String> onlyRun) {
+        return new SiteRuns(this, this, this::fetchModel, person(), approval, onlyRun, new WorkerHealth(), clock);
     }
 
     private void approve(RunSettings run) {

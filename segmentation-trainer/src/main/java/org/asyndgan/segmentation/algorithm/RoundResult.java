@@ -76,7 +76,7 @@ public record RoundResult(
         List<String> warnings = new ArrayList<>(datasetWarnings());
         if (averagedUpdates == 0 && !sentUpdates.isEmpty()) {
             warnings.add(
-                    "No site's weights were averaged, so the final model has seen only synthetic images. A site sends weights only with --send-weights, and only for a run's first data set.");
+                    "No site's weights were averaged, so the final model has seen only synthetic images. A site sends weights only with --send-weights, and only for a run's first data set. The rounds are skipped unless such a site answers the validation in time.");
         } else if (shrunk) {
             warnings.add("The sites' scores were poor, so the fine-tuning began with mostly random weights.");
         }
