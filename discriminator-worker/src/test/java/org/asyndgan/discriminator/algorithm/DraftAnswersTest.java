@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,7 +39,6 @@ import org.asyndgan.protocol.memory.MemoryLog;
 import org.asyndgan.runtime.checkpoint.SnapshotSchedule;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import java.util.HashMap;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A site's loop with a denoiser. */
