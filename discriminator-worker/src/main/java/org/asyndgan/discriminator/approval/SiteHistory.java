@@ -102,7 +102,7 @@ public final class SiteHistory {
         if (isNew) {
             newRuns.add(seen);
             run.isOpen = true;
-            run.state = "seen";
+            run.participation = Optional.empty();
             run.hasRounds = Optional.empty();
             run.modelStored = Optional.empty();
             run.approval = Optional.empty();
@@ -233,7 +233,7 @@ public final class SiteHistory {
 
     /** The latest recorded state in a run; empty if there is none. */
     public synchronized String state(String name) {
-        return runs.containsKey(name) ? runs.get(name).state : "";
+        return runs.containsKey(name) ? runs.get(name).state() : "";
     }
 
     /** The fingerprint of the data with which the site first joined a run; empty if it never has. */
@@ -316,7 +316,7 @@ public final class SiteHistory {
         return new RunReview(
                 name,
                 run.reviewHash(),
-                run.undeliveredDecline().map(advice -> "declined. " + advice).orElse(run.state),
+                run.undeliveredDecline().map(advice -> "declined. " + advice).orElse(run.state()),
                 run.decision,
                 isJoinable && !isApproved,
                 !isDeclined(name, seen.sha256()),
@@ -379,8 +379,8 @@ public final class SiteHistory {
         Optional<AuditEntry> approval = Optional.empty();
         Optional<AuditEntry> modelStored = Optional.empty();
         Optional<Boolean> hasRounds = Optional.empty();
+        Optional<Participation> participation = Optional.empty();
         String decision = "";
-        String state = "";
 
         void endAutomaticApproval() {
             if (approval.isPresent() && approval.get().type() == AuditEvent.AUTO_APPROVED) {
@@ -399,11 +399,15 @@ public final class SiteHistory {
 
         void close() {
             isOpen = false;
-            state = "closed";
+        }
+
+        /** The state as it is shown to the site's staff. */
+        String state() {
+            return isOpen ? participation.map(Participation::toString).orElse("seen") : "closed";
         }
 
         boolean isIn(ParticipationState wanted) {
-            return state.startsWith(wanted.label());
+            return participation.filter(latest -> latest.is(wanted)).isPresent();
         }
 
         /** If the centre still uses the site, its decline was never published. */
@@ -414,17 +418,17 @@ public final class SiteHistory {
         }
 
         void applyState(String next) {
-            state = next;
+            participation = Participation.parse(next);
             if (decline == Decline.ONLY_ON_BROKERS && !isIn(ParticipationState.DECLINED)) {
                 decline = Decline.NONE;
             }
-            if (state.equals(Participation.JOINED.toString())) {
+            if (participation.equals(Optional.of(Participation.JOINED))) {
                 isInUse = true;
             }
         }
 
         void withdraw(String published) {
-            state = published;
+            participation = Participation.parse(published);
             isInUse = false;
             if (decline == Decline.NONE) {
                 decline = Decline.ONLY_ON_BROKERS;

@@ -1,5 +1,7 @@
 package org.asyndgan.protocol;
 
+import java.util.Arrays;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.asyndgan.base.ErrorCode;
@@ -25,6 +27,8 @@ public record Participation(ParticipationState state, String reason) {
     public static final Participation STATE_NOT_SAVED = new Participation(
             ParticipationState.PAUSED, "the site cannot save its state (" + ErrorCode.SNAPSHOT_NOT_WRITTEN + ")");
 
+    private static final String SEPARATOR = ": ";
+
     private static final Pattern PERCENT = Pattern.compile("(\\d{1,3}) % ");
 
     public Participation {
@@ -46,6 +50,15 @@ public record Participation(ParticipationState state, String reason) {
         return new Participation(ParticipationState.FAILED, "gave up the run (" + code + ")");
     }
 
+    /** The inverse of {@link #toString}; empty if the text names no state. */
+    public static Optional<Participation> parse(String text) {
+        String[] parts = text.split(SEPARATOR, 2);
+        return Arrays.stream(ParticipationState.values())
+                .filter(state -> state.label().equals(parts[0]))
+                .map(state -> new Participation(state, parts.length > 1 ? parts[1] : ""))
+                .findFirst();
+    }
+
     public boolean is(ParticipationState other) {
         return state == other;
     }
@@ -63,9 +76,9 @@ public record Participation(ParticipationState state, String reason) {
         return next;
     }
 
-    /** Returns text such as {@code failed: gave up the run (ADG-306)}. */
+    /** Returns text such as {@code failed: gave up the run (ADG-306)}. A site's audit log stores this form. */
     @Override
     public String toString() {
-        return reason.isEmpty() ? state.label() : state.label() + ": " + reason;
+        return reason.isEmpty() ? state.label() : state.label() + SEPARATOR + reason;
     }
 }
