@@ -91,10 +91,11 @@ public final class SiteExamples {
     }
 
     private static List<TrainingSample> volumeOf(SiteDataset real, int image) {
-        int[] slices = IntStream.range(0, real.trainSize())
-                .filter(i -> real.firstSlice(i) == real.firstSlice(image))
-                .toArray();
-        return new LazyList<>(slices.length, z -> real.centredSample(slices[z]));
+        List<Integer> slices = real.imagesByVolume().stream()
+                .filter(volume -> volume.contains(image))
+                .findFirst()
+                .orElseThrow();
+        return new LazyList<>(slices.size(), z -> real.centredSample(slices.get(z)));
     }
 
     private static List<TrainingSample> sections(

@@ -221,6 +221,15 @@ public final class SiteDataset {
         return images.values();
     }
 
+    /** The training images by volume, as indices in the order of their slices. A picture is a volume of one slice. */
+    public Collection<List<Integer>> imagesByVolume() {
+        Map<Integer, List<Integer>> images = new LinkedHashMap<>();
+        for (int i = 0; i < train.size(); i++) {
+            images.computeIfAbsent(firstSlice(i), first -> new ArrayList<>()).add(i);
+        }
+        return images.values();
+    }
+
     /** The name of each training image, with the slice number for volumes. They never leave the site. */
     public List<String> names() {
         return train.stream().map(WorkingCase::name).toList();

@@ -4,10 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
-import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.LazyList;
 import org.asyndgan.base.Progress;
@@ -63,13 +60,13 @@ record StageImages(RunFolder folder, LocalData data, GeneratorFile generator, Ru
         List<List<TrainingSample>> volumes = new ArrayList<>();
         for (SiteFolder site : data.sites()) {
             SiteDataset images = data.loadLabelled(site, run);
-            IntStream.range(0, images.trainSize())
-                    .boxed()
-                    .collect(Collectors.groupingBy(images::firstSlice, TreeMap::new, Collectors.toList()))
-                    .forEach((first, own) -> volumes.add(Resize.slices(
-                            new LazyList<>(own.size(), z -> images.sample(own.get(z), first)),
-                            images.sliceSpacing(first),
-                            run.image().sliceSpacing())));
+            for (List<Integer> own : images.imagesByVolume()) {
+                int first = own.get(0);
+                volumes.add(Resize.slices(
+                        new LazyList<>(own.size(), z -> images.sample(own.get(z), first)),
+                        images.sliceSpacing(first),
+                        run.image().sliceSpacing()));
+            }
         }
         return volumes;
     }

@@ -3,6 +3,7 @@ package org.asyndgan.lab.experiment;
 import java.util.ArrayList;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
+import java.util.OptionalDouble;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -52,6 +53,7 @@ record StageScores(RunFolder folder, LocalData data, RunSettings run, int seeds)
         GeneratorFile generator = GeneratorFile.read(RunFolder.findResult(folder.path(), GeneratorFile.NAME));
         var images = new StageImages(folder, data, generator, run, generator.sites());
         List<List<String>> rows = new ArrayList<>();
+        OptionalDouble realDifference = OptionalDouble.empty();
         for (Stage stage : stages) {
             screen.stage("Stage " + stage);
             List<List<TrainingSample>> cases = images.of(stage);
@@ -61,7 +63,10 @@ record StageScores(RunFolder folder, LocalData data, RunSettings run, int seeds)
                             "stages/" + stage + ".png",
                             file -> ContactSheet.write(file, List.of(shown), SHEET_ROWS, run));
             if (cases.stream().anyMatch(slices -> slices.size() > 1)) {
-                double ratio = sliceDifference(cases) / sliceDifference(images.realVolumes());
+                if (realDifference.isEmpty()) {
+                    realDifference = OptionalDouble.of(sliceDifference(images.realVolumes()));
+                }
+                double ratio = sliceDifference(cases) / realDifference.getAsDouble();
                 screen.note(
                         "Neighbouring slices differ " + TextTable.decimal(ratio, 2) + " times as much as real ones.");
             }
