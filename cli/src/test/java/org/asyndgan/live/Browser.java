@@ -25,12 +25,13 @@ import java.util.concurrent.TimeUnit;
  * Debian's Chromium, driven by playwright-core in Node.
  *
  * <p>The browser's assertions are in src/test/node. To hand control to the test, a script prints a line and waits for a
- * reply. Screenshots go to target/screenshots; {@code -Dorg.asyndgan.screenshots=docs} updates those in the
- * documentation.
+ * reply. Screenshots go to target/screenshots.
  */
 final class Browser {
 
     private static final Path SCRIPTS = Path.of("src/test/node");
+
+    private static final Path SCREENSHOTS = Path.of("target/screenshots").toAbsolutePath();
 
     /** Several test JVMs may install at the same time. */
     private static final Path INSTALLED =
@@ -108,17 +109,9 @@ final class Browser {
                     .filter(path -> Files.isExecutable(Path.of(path)))
                     .findFirst()
                     .orElseThrow();
-            process = node(command, Map.of("CHROMIUM", chromium, "SCREENSHOTS", screenshots()));
+            process = node(command, Map.of("CHROMIUM", chromium, "SCREENSHOTS", SCREENSHOTS.toString()));
             output = process.inputReader(StandardCharsets.UTF_8);
             input = process.outputWriter(StandardCharsets.UTF_8);
-        }
-
-        private static String screenshots() {
-            boolean areForDocs = "docs".equals(System.getProperty("org.asyndgan.screenshots"));
-            return Path.of(areForDocs ? "../docs" : "target/screenshots")
-                    .toAbsolutePath()
-                    .normalize()
-                    .toString();
         }
 
         void await(String line) throws IOException {
