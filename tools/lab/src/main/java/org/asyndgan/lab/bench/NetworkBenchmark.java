@@ -19,7 +19,7 @@ import org.openjdk.jmh.annotations.Warmup;
  * NetworkKind#DISCRIMINATOR}: forward and backward on real and synthetic samples, Adam, then forward and the image
  * gradient of the synthetic ones through the updated network. {@link NetworkKind#UNET}: forward, backward from a given
  * logit gradient, Adam. {@link NetworkKind#DENOISER}: noise, forward, loss, backward, Muon, Adam and the weight average.
- * {@link NetworkKind#SAMPLER}: all sampling rounds for one batch. All in float32.
+ * {@link NetworkKind#SAMPLER}: all noise levels for one batch. All in float32.
  */
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.AverageTime)
