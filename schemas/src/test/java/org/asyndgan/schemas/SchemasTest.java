@@ -7,8 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
-import java.util.stream.Collectors;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.apache.avro.Schema;
 import org.apache.avro.SchemaCompatibility;
@@ -23,22 +22,8 @@ class SchemasTest {
     /** A copy of {@link #CURRENT} for each release from 0.5.0 on, by its version. */
     private static final Path RELEASED = Path.of("src/released/avro");
 
-    /** Shared types, which are parsed before the messages. */
-    private static final List<String> PARTS = List.of(
-            "CopyCheckField",
-            "FieldOfViewField",
-            "LabelsField",
-            "ParticipationField",
-            "RejectionField",
-            "ShareField",
-            "TensorField",
-            "VersionField",
-            "WeightsOriginField");
-
     static Stream<String> messages() throws IOException {
-        return files(CURRENT)
-                .map(file -> file.getFileName().toString().replace(".avsc", ""))
-                .filter(name -> !PARTS.contains(name));
+        return schemas(CURRENT).keySet().stream();
     }
 
     @ParameterizedTest
@@ -78,17 +63,22 @@ class SchemasTest {
                 .getIncompatibilities();
     }
 
+    /** The messages by name. They include the shared types, which must be parsed first. */
     private static Map<String, Schema> schemas(Path folder) throws IOException {
         Schema.Parser parser = new Schema.Parser();
-        for (String part : PARTS) {
-            parser.parse(folder.resolve(part + ".avsc").toFile());
+        for (Path file : files(folder).filter(SchemasTest::isSharedType).toList()) {
+            parser.parse(file.toFile());
         }
-        for (Path file : files(folder).toList()) {
-            if (!PARTS.contains(file.getFileName().toString().replace(".avsc", ""))) {
-                parser.parse(file.toFile());
-            }
+        Map<String, Schema> messages = new TreeMap<>();
+        for (Path file : files(folder).filter(path -> !isSharedType(path)).toList()) {
+            Schema message = parser.parse(file.toFile());
+            messages.put(message.getName(), message);
         }
-        return parser.getTypes().values().stream().collect(Collectors.toMap(Schema::getName, Function.identity()));
+        return messages;
+    }
+
+    private static boolean isSharedType(Path file) {
+        return file.getFileName().toString().endsWith("Field.avsc");
     }
 
     private static Stream<Path> files(Path folder) throws IOException {

@@ -31,7 +31,6 @@ record SampleCodec(PixelCodec pixels, int classesWithBody) implements Codec<Synt
                 origin.unlearntClasses(),
                 origin.sitesWithoutAlarm(),
                 origin.sitesWithAlarm(),
-                /* initialWeights= */ null,
                 origin.withdrawals().stream()
                         .map(site -> new WithdrawalField(site.step(), site.isCopyAlarm()))
                         .toList(),

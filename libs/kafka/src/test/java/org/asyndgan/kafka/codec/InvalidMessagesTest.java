@@ -203,7 +203,6 @@ class InvalidMessagesTest {
                         List.of(),
                         0,
                         0,
-                        null,
                         List.of(),
                         0,
                         List.of(),
