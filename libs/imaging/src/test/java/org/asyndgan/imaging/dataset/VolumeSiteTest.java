@@ -206,6 +206,7 @@ class VolumeSiteTest {
         SiteDataset data = load(new DatasetSettings(SIDE, Fit.CROP, 0, List.of(Modality.parse("MR")), 1, plane, false));
 
         assertThat(data.trainSize()).isEqualTo(3 * SLICES);
+        assertThat(data.imagesByVolume()).hasSize(3).allMatch(slices -> slices.size() == SLICES);
         assertThat(data.sample(1, 0).labels())
                 .isEqualTo(data.sample(1 + SLICES, 0).labels());
         assertThat(inspection().findings().stream().anyMatch(line -> line.contains("cut as acquired")))
