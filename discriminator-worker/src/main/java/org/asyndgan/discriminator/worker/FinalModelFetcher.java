@@ -66,6 +66,7 @@ final class FinalModelFetcher {
 
     private void store(RunSettings run, RoundNetwork network) {
         Path folder = ModelFiles.ofSite(state, run.name(), site.slug());
-        SiteModels.keepUnscored(run, SiteDecisions.sha256(run), folder, network).forEach(line -> LOG.info("{}", line));
+        SiteModels.keepUnscored(run, SiteDecisions.sha256(run), folder, network, ModelSummary::linesOf)
+                .forEach(line -> LOG.info("{}", line));
     }
 }

@@ -229,8 +229,8 @@ final class SiteRole implements WorkerRole {
         Path folder = context.state().resolve("rounds");
         var data =
                 RoundData.of(run, prepared.images().cases(), prepared.images().dataset());
-        var models = new SiteModels(
-                run, data, prepared.images().legend(), ModelFiles.ofSite(state, run.name(), properties.name()));
+        Path modelFolder = ModelFiles.ofSite(state, run.name(), properties.name());
+        var models = new SiteModels(run, data, prepared.images().legend(), modelFolder, ModelSummary::linesOf);
         models.claim(SiteDecisions.sha256(run) + " " + prepared.masks().fingerprint());
         var ledger = new ReplyLedger(decisions.log(), run, SiteDecisions.sha256(run), runs::sending);
         SiteRoundLink log = context.own(new SiteRoundLink(context.link(), run, properties.site()));

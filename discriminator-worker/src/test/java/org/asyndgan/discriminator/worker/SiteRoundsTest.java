@@ -91,7 +91,7 @@ class SiteRoundsTest implements SiteRoundLog {
         models().claim("run images");
         work(0);
 
-        SiteModels.keepUnscored(RUN, "run", model(""), network(3));
+        SiteModels.keepUnscored(RUN, "run", model(""), network(3), ModelSummary::linesOf);
         models().claim("run images");
 
         NetworkFile stored = NetworkFile.read(model(ModelFiles.FINAL));
@@ -298,7 +298,7 @@ class SiteRoundsTest implements SiteRoundLog {
     }
 
     private SiteModels models() {
-        return new SiteModels(RUN, data, new LabelLegend(List.of(0, 7), List.of()), model(""));
+        return new SiteModels(RUN, data, new LabelLegend(List.of(0, 7), List.of()), model(""), ModelSummary::linesOf);
     }
 
     private Path model(String file) {

@@ -44,13 +44,25 @@ public final class SiteModels {
     private final RoundData data;
     private final LabelLegend legend;
     private final Path folder;
+    private final Function<FinalScores, List<String>> summarise;
     private final Map<String, Optional<SegmentationScore>> testScores = new HashMap<>();
 
-    public SiteModels(RunSettings run, RoundData data, LabelLegend legend, Path folder) {
+    /**
+     * Creates no file yet.
+     *
+     * @param summarise gives the lines of the {@link #SUMMARY}
+     */
+    public SiteModels(
+            RunSettings run,
+            RoundData data,
+            LabelLegend legend,
+            Path folder,
+            Function<FinalScores, List<String>> summarise) {
         this.legend = legend;
         this.run = run;
         this.data = data;
         this.folder = folder;
+        this.summarise = summarise;
     }
 
     /**
@@ -58,11 +70,16 @@ public final class SiteModels {
      *
      * @return the lines of the {@link #SUMMARY}
      */
-    public static List<String> keepUnscored(RunSettings run, String runHash, Path folder, RoundNetwork network) {
-        var models = new SiteModels(run, RoundData.NONE, LabelLegend.of(run.classTable()), folder);
+    public static List<String> keepUnscored(
+            RunSettings run,
+            String runHash,
+            Path folder,
+            RoundNetwork network,
+            Function<FinalScores, List<String>> summarise) {
+        var models = new SiteModels(run, RoundData.NONE, LabelLegend.of(run.classTable()), folder, summarise);
         models.claim(runHash);
         LabelLegend legend = models.ownLegend().orElse(models.legend);
-        new SiteModels(run, RoundData.NONE, legend, folder).keepFinal(network);
+        new SiteModels(run, RoundData.NONE, legend, folder, summarise).keepFinal(network);
         return models.summary();
     }
 
@@ -126,7 +143,10 @@ public final class SiteModels {
         Stream.of(ModelFiles.FINAL, ModelFiles.NETWORK, ModelFiles.OWN)
                 .filter(this::has)
                 .forEach(file -> testScore(file).ifPresent(score -> scores.put(file, score)));
-        List<String> summary = new ModelSummary(run, data, folder, network.updates() > 0, scores).lines();
+        boolean hasImages = !data.equals(RoundData.NONE);
+        int borrowed = data.borrowed().size();
+        var result = new FinalScores(run.name(), folder, network.updates() > 0, hasImages, borrowed, scores);
+        List<String> summary = summarise.apply(result);
         write(SUMMARY, file -> Files.write(file, summary));
         return publishable(ModelFiles.FINAL, this::testScore, /* isOptimistic= */ false);
     }

@@ -1,22 +1,15 @@
-package org.asyndgan.discriminator.algorithm.round;
+package org.asyndgan.discriminator.worker;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import org.asyndgan.base.PatientMinimum;
-import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.discriminator.algorithm.round.FinalScores;
 import org.asyndgan.unet.ModelFiles;
-import org.asyndgan.unet.dice.SegmentationScore;
 
-/**
- * The text that tells a site's staff how its U-Nets have scored, and which one to use.
- *
- * @param scores on the site's test patients, by the name of the U-Net's file in the folder
- */
-record ModelSummary(
-        RunSettings run, RoundData data, Path folder, boolean isFineTuned, Map<String, SegmentationScore> scores) {
+/** The text that tells a site's staff how its U-Nets have scored, and which one to use. */
+record ModelSummary(FinalScores scores) {
 
     /** Another U-Net is recommended if its Dice exceeds the final model's by this much. */
     private static final double CLEAR_GAIN = 0.02;
@@ -26,18 +19,22 @@ record ModelSummary(
             new Model(ModelFiles.NETWORK, "the U-Net from synthetic images only"),
             new Model(ModelFiles.OWN, "the U-Net from this site's own images"));
 
-    List<String> lines() {
+    static List<String> linesOf(FinalScores scores) {
+        return new ModelSummary(scores).lines();
+    }
+
+    private List<String> lines() {
         List<String> lines = new ArrayList<>();
-        lines.add("The final model of run " + run.name() + " is in " + folder + ". The centre says that "
-                + (isFineTuned
+        lines.add("The final model of run " + scores.run() + " is in " + scores.folder() + ". The centre says that "
+                + (scores.isFineTuned()
                         ? "sites have fine-tuned it (FedAvg from a synthetic start)."
                         : "no site has fine-tuned it, so it has seen only synthetic images."));
         List<Model> scored = MODELS.stream()
-                .filter(model -> scores.containsKey(model.file()))
+                .filter(model -> scores.byFile().containsKey(model.file()))
                 .toList();
-        String obstacle = data.equals(RoundData.NONE)
-                ? "approved files are missing or have changed. `asyndgan evaluate` scores it on the files as they are now."
-                : "the site has no test patient with foreground.";
+        String obstacle = scores.hasImages()
+                ? "the site has no test patient with foreground."
+                : "approved files are missing or have changed. `asyndgan evaluate` scores it on the files as they are now.";
         lines.addAll(scored.isEmpty() ? List.of("It has NO SCORE here, because " + obstacle) : scoreLines(scored));
         Model recommended = MODELS.get(0);
         for (Model model : scored) {
@@ -51,24 +48,25 @@ record ModelSummary(
     }
 
     private List<String> scoreLines(List<Model> scored) {
-        int patients = scores.get(ModelFiles.FINAL).patients();
+        int patients = scores.byFile().get(ModelFiles.FINAL).patients();
         List<String> lines = new ArrayList<>();
         lines.add("Dice on this site's " + patients + (patients == 1 ? " test patient" : " test patients")
                 + (PatientMinimum.isMetBy(patients) ? ":" : ", too few for a reliable comparison:"));
         scored.forEach(model -> lines.add(String.format(Locale.ROOT, "  %.3f  %s", dice(model), model.label())));
-        if (!data.borrowed().isEmpty()) {
-            lines.add("The own U-Net lacks " + data.borrowed().size()
+        if (scores.borrowedPatients() > 0) {
+            lines.add("The own U-Net lacks " + scores.borrowedPatients()
                     + " of the training patients, who were needed to score the data set.");
         }
         return lines;
     }
 
     private String command(Model model) {
-        return "asyndgan segment --predict DIR --weights '" + folder.resolve(model.file()) + "' --out masks";
+        Path weights = scores.folder().resolve(model.file());
+        return "asyndgan segment --predict DIR --weights '" + weights + "' --out masks";
     }
 
     private double dice(Model model) {
-        return scores.get(model.file()).dice();
+        return scores.byFile().get(model.file()).dice();
     }
 
     private record Model(String file, String label) {}
