@@ -8,6 +8,7 @@ import java.nio.ByteOrder;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.IntUnaryOperator;
+import java.util.stream.IntStream;
 import org.asyndgan.base.ChannelLimit;
 import org.asyndgan.base.Sha256;
 import org.asyndgan.nn.architecture.Upscaler;
@@ -95,11 +96,15 @@ public final class PretrainedWeights {
             Parameter source = sources.get(t);
             IntUnaryOperator input = inputsOf(tensor, architecture);
             IntUnaryOperator output = outputsOf(tensor, architecture);
-            for (int i = 0; i < tensor.size(); i++) {
-                int row = i / outputs(tensor);
+            int[] columns = IntStream.range(0, outputs(tensor)).map(output).toArray();
+            int rows = tensor.size() / columns.length;
+            for (int row = 0; row < rows; row++) {
                 int sourceRow = row / inputs(tensor) * inputs(source) + input.applyAsInt(row % inputs(tensor));
-                positions[tensor.offset() + i] =
-                        source.offset() + sourceRow * outputs(source) + output.applyAsInt(i % outputs(tensor));
+                int from = source.offset() + sourceRow * outputs(source);
+                int to = tensor.offset() + row * columns.length;
+                for (int column = 0; column < columns.length; column++) {
+                    positions[to + column] = from + columns[column];
+                }
             }
         }
         return positions;

@@ -2,6 +2,8 @@ package org.asyndgan.nn.kernel;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.asyndgan.nn.kernel.ConvolutionShape.Pair;
 import org.asyndgan.nn.kernel.OneDnn.Call;
@@ -34,6 +36,9 @@ final class BlockedConvolution implements ConvolutionKernel, AutoCloseable {
 
     /** Up to this output size, padding a few input channels to a block costs less than ND4J's set-up of each call. */
     private static final int MAX_PADDED_PIXELS = 64 * 64;
+
+    /** Asking oneDNN costs a third of the set-up of a convolution, and networks repeat few shapes. */
+    private static final Map<ConvolutionShape, Boolean> IS_VECTORISED = new ConcurrentHashMap<>();
 
     private final PointerScope scope;
     private final Runnable loadInput;
@@ -127,8 +132,12 @@ final class BlockedConvolution implements ConvolutionKernel, AutoCloseable {
      * Whether oneDNN has vectorised code for all three passes; loads the library. Its fallback for other shapes, such
      * as unequal strides with AVX2, is hundreds of times slower and expects another weight layout.
      */
-    @SuppressWarnings({"unchecked", "try"}) // PointerScope takes generic varargs, and works by being open.
     static boolean isVectorised(ConvolutionShape shape) {
+        return IS_VECTORISED.computeIfAbsent(shape, BlockedConvolution::hasNoReferencePass);
+    }
+
+    @SuppressWarnings({"unchecked", "try"}) // PointerScope takes generic varargs, and works by being open.
+    private static boolean hasNoReferencePass(ConvolutionShape shape) {
         try (var unused = new PointerScope(memory.desc.class, primitive_desc_base.class)) {
             var plan = new Plan(shape);
             return Stream.of(plan.forward, plan.backwardInput, plan.backwardWeight)
