@@ -16,20 +16,20 @@ public final class Names {
             "\\p{Lu}+(?!\\p{Ll})|\\p{Lu}?\\p{Ll}+|[\\p{L}\\p{M}]+|\\d+|-(?![\\p{L}\\d])(?<! -)|[^\\s_.,=()/-]");
 
     /** Modalities and MR sequences that differ from each other, each with a pattern of its other spellings. */
-    private static final Map<String, String> MODALITIES = Map.ofEntries(
-            Map.entry("t1", "t1(n|native|pre|precontrast)"),
-            Map.entry("t1ce", "t1\\+?(c|ce|gd|gad|post|contrast|postcontrast)|cet1"),
-            Map.entry("t2", "t2[tf]se"),
-            Map.entry("t2*", "t2star"),
-            Map.entry("flair", "t2f|t2flair"),
-            Map.entry("pd", "protondensity"),
-            Map.entry("dwi", "diffusion"),
-            Map.entry("adc", "adcmap"),
-            Map.entry("ct", "computedtomography"),
-            Map.entry("pet", "pt"),
-            Map.entry("r", "red"),
-            Map.entry("g", "green"),
-            Map.entry("b", "blue"));
+    private static final Map<String, Pattern> MODALITIES = Map.ofEntries(
+            Map.entry("t1", Pattern.compile("t1(n|native|pre|precontrast)")),
+            Map.entry("t1ce", Pattern.compile("t1\\+?(c|ce|gd|gad|post|contrast|postcontrast)|cet1")),
+            Map.entry("t2", Pattern.compile("t2[tf]se")),
+            Map.entry("t2*", Pattern.compile("t2star")),
+            Map.entry("flair", Pattern.compile("t2f|t2flair")),
+            Map.entry("pd", Pattern.compile("protondensity")),
+            Map.entry("dwi", Pattern.compile("diffusion")),
+            Map.entry("adc", Pattern.compile("adcmap")),
+            Map.entry("ct", Pattern.compile("computedtomography")),
+            Map.entry("pet", Pattern.compile("pt")),
+            Map.entry("r", Pattern.compile("red")),
+            Map.entry("g", Pattern.compile("green")),
+            Map.entry("b", Pattern.compile("blue")));
 
     private Names() {}
 
@@ -50,8 +50,8 @@ public final class Names {
         String key = joined(String.join(" ", words(name)))
                 .replaceFirst("(?<=t1|t2|pd|\\*|star)(weighted|wi|w(?!ater))", "")
                 .replaceFirst("^mri$", "mr");
-        for (Map.Entry<String, String> modality : MODALITIES.entrySet()) {
-            if (key.matches(modality.getValue())) {
+        for (Map.Entry<String, Pattern> modality : MODALITIES.entrySet()) {
+            if (modality.getValue().matcher(key).matches()) {
                 return modality.getKey();
             }
         }

@@ -47,11 +47,7 @@ public record Conventions(RunProfile run) {
     private List<SiteProfile> consistent(List<SiteProfile> sites) {
         Map<SiteProfile, List<SiteProfile>> opponents = new HashMap<>();
         for (SiteProfile site : sites) {
-            opponents.put(
-                    site,
-                    sites.stream()
-                            .filter(other -> contradicts(site, other) || contradicts(other, site))
-                            .toList());
+            opponents.computeIfAbsent(site, one -> opponentsOf(one, sites));
         }
         List<SiteProfile> candidates = new ArrayList<>(sites);
         candidates.sort(Comparator.comparingInt(site -> opponents.get(site).size()));
@@ -62,6 +58,12 @@ public record Conventions(RunProfile run) {
             }
         }
         return consistent;
+    }
+
+    private List<SiteProfile> opponentsOf(SiteProfile site, List<SiteProfile> sites) {
+        return sites.stream()
+                .filter(other -> contradicts(site, other) || contradicts(other, site))
+                .toList();
     }
 
     private boolean contradicts(SiteProfile site, SiteProfile other) {
