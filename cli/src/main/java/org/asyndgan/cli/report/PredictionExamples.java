@@ -151,8 +151,11 @@ public final class PredictionExamples {
     /** The pixels on both sides of a border count, so the line is two pixels wide. */
     private static boolean isOutline(LabelMap mask, int p) {
         int width = mask.width();
-        return IntStream.of(p - width, p + width, p % width > 0 ? p - 1 : p, p % width < width - 1 ? p + 1 : p)
-                .anyMatch(other -> other >= 0 && other < mask.size() && mask.at(other) != mask.at(p));
+        int own = mask.at(p);
+        return (p >= width && mask.at(p - width) != own)
+                || (p + width < mask.size() && mask.at(p + width) != own)
+                || (p % width > 0 && mask.at(p - 1) != own)
+                || (p % width < width - 1 && mask.at(p + 1) != own);
     }
 
     private record Patient(SiteFolder site, List<CaseFiles> cases, PatientScore score) {}
