@@ -687,7 +687,7 @@ class PredictionTest {
 
     private Outcome predict(String... more) {
         StringWriter error = new StringWriter();
-        CommandLine command = Asyndgan.commandLine().setErr(new PrintWriter(error, true));
+        CommandLine command = Asyndgan.commandLine("segment").setErr(new PrintWriter(error, true));
         List<String> arguments =
                 new ArrayList<>(List.of("segment", "--predict=" + images, "--weights=" + weights, "--out=" + out));
         arguments.addAll(List.of(more));

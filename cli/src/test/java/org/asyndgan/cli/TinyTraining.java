@@ -105,7 +105,7 @@ public record TinyTraining(Path folder) {
     }
 
     private static int execute(StringWriter output, String... arguments) {
-        int code = Asyndgan.commandLine()
+        int code = Asyndgan.commandLine(arguments)
                 .setOut(new PrintWriter(output, true))
                 .setErr(new PrintWriter(output, true))
                 .execute(arguments);

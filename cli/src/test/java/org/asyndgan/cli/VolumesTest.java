@@ -248,7 +248,10 @@ class VolumesTest {
     private static String output(int exitCode, String... arguments) {
         StringWriter text = new StringWriter();
         PrintWriter printed = new PrintWriter(text, true);
-        assertThat(Asyndgan.commandLine().setOut(printed).setErr(printed).execute(arguments))
+        assertThat(Asyndgan.commandLine(arguments)
+                        .setOut(printed)
+                        .setErr(printed)
+                        .execute(arguments))
                 .as(text::toString)
                 .isEqualTo(exitCode);
         return text.toString();

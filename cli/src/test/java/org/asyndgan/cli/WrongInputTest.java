@@ -158,7 +158,7 @@ class WrongInputTest {
 
     private Outcome run(String... arguments) {
         StringWriter error = new StringWriter();
-        CommandLine command = Asyndgan.commandLine().setErr(new PrintWriter(error, true));
+        CommandLine command = Asyndgan.commandLine(arguments).setErr(new PrintWriter(error, true));
         int code = command.execute(arguments);
         assertThat(folder.resolve("runs/first"))
                 .as("a refused run leaves nothing behind")
