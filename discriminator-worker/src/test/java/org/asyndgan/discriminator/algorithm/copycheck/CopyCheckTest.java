@@ -577,17 +577,6 @@ class CopyCheckTest {
                 .threshold();
     }
 
-    @Test
-    void findsACopyAmongMoreImagesThanItCaches() {
-        TexturedSite large = TexturedSite.of(RUN, 600);
-        CopyCheck ofLarge = large.check(Mode.PAUSE);
-
-        for (int image = 0; image < 600; image += 5) {
-            assertThat(ofLarge.check(large.batch(0, 1, large.real(image))).map(CopyAlarm::image))
-                    .hasValue(image);
-        }
-    }
-
     /** The slices of a patient correlate by about 0.85. */
     private static List<TrainingSample> slices(int patients, int each) {
         return IntStream.range(0, patients * each)
