@@ -53,7 +53,7 @@ class DraftAnswersTest {
     Path state;
 
     private final List<LocalSite> opened = new ArrayList<>();
-    private RunSettings run = SmallSite.RUN;
+    private RunSettings run = SmallSite.ONE_STEP;
     private List<TrainingSample> samples = SmallSite.patients(10);
     private CopyCheck.Mode mode = CopyCheck.Mode.OFF;
     private MemorySnapshots snapshots = new MemorySnapshots();
@@ -188,7 +188,7 @@ class DraftAnswersTest {
     @Test
     void pausesInsteadOfSendingACopyButNotForAnHonestChain() {
         run = run.with("image.size", 64);
-        samples = IntStream.range(0, 10)
+        samples = IntStream.range(0, 6)
                 .mapToObj(i -> TexturedSite.head(run, i, i))
                 .toList();
         mode = CopyCheck.Mode.PAUSE;

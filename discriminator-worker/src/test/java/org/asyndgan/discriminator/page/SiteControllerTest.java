@@ -61,7 +61,7 @@ class SiteControllerTest {
 
     @Test
     void showsTheDenoisersVerdictAndReconstructionsUntilTheImagesAreReleased() {
-        DenoiserPlan plan = SmallSite.plan(SmallSite.RUN, SmallSite.patients(10));
+        DenoiserPlan plan = SmallSite.plan(SmallSite.ONE_STEP, SmallSite.patients(10));
         var shown = new SiteView();
         var controller = new SiteController(shown, decisions, token, new WorkerHealth());
         shown.opened(plan.run(), plan.masks(), 1, false, "");

@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import javax.imageio.ImageIO;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.runtime.setting.WorkerArguments;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,14 +29,32 @@ class DryRunTest {
             Map.of("draft.size", 32, "draft.unchecked", true, "draft.siteSteps", 3);
 
     @TempDir
+    static Path pictures;
+
+    @TempDir
     Path folder;
+
+    /** Every dry run reads all pictures anew, so the site has only a few of the samples. */
+    @BeforeAll
+    static void copyTwelveSamples() throws IOException {
+        Files.copy(SAMPLES.resolve("dataset.json"), pictures.resolve("dataset.json"));
+        var manifest = new StringBuilder("file,split,patient\n");
+        for (String name : namesIn(SAMPLES.resolve("images")).subList(0, 12)) {
+            manifest.append(name).append(",train,").append(name).append('\n');
+            for (String kind : List.of("images", "labels")) {
+                Path copies = Files.createDirectories(pictures.resolve(kind));
+                Files.copy(SAMPLES.resolve(kind).resolve(name), copies.resolve(name));
+            }
+        }
+        Files.writeString(pictures.resolve("manifest.csv"), manifest);
+    }
 
     @Test
     void listsOptionalDisclosures() {
         String summary = run(Map.of("asyndgan.site.send-real-scores", true, "asyndgan.site.withhold-denoiser", true));
 
         assertThat(summary)
-                .contains("40 images of 40 patients")
+                .contains("12 images of 12 patients")
                 .contains("It also sends the losses", "send-real-scores")
                 .contains("no formal privacy guarantee");
     }
@@ -152,7 +171,7 @@ class DryRunTest {
 
         assertThat(summary).contains("--allow image.size=", "16 pixels");
         String name = summary.replaceAll("(?s).*The smallest image is ([^,]+),.*", "$1");
-        assertThat(SAMPLES.resolve("images/" + name + ".png")).exists();
+        assertThat(pictures.resolve("images/" + name + ".png")).exists();
     }
 
     @Test
@@ -198,7 +217,7 @@ class DryRunTest {
                 "asyndgan.site.name",
                 "mercy",
                 "asyndgan.site.data",
-                SAMPLES.toString(),
+                pictures.toString(),
                 "asyndgan.state",
                 folder.resolve("state").toString()));
         settings.putAll(more);
@@ -210,7 +229,11 @@ class DryRunTest {
     }
 
     private List<String> files(String under) throws IOException {
-        try (Stream<Path> files = Files.list(folder.resolve(under))) {
+        return namesIn(folder.resolve(under));
+    }
+
+    private static List<String> namesIn(Path parent) throws IOException {
+        try (Stream<Path> files = Files.list(parent)) {
             return files.map(file -> file.getFileName().toString()).sorted().toList();
         }
     }

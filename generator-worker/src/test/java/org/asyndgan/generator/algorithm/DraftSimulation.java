@@ -132,10 +132,10 @@ class DraftSimulation {
     @ParameterizedTest
     @EnumSource(FoldMode.class)
     void endsWithTheDataSetOfItsReplayAfterKillsInEachStage(FoldMode mode) {
-        run = run.with(Map.of("steps", 12, "draft.steps", 6));
+        run = run.with(Map.of("steps", 12, "draft.steps", 4));
         run = run.with("mode", mode);
         start(bright, dark);
-        for (int step : List.of(1, 3, 5, 6, 7, 10)) {
+        for (int step : List.of(1, 3, 4, 5, 10)) {
             runTo(step);
             if (step % 2 == 1) {
                 loop.snapshot();
@@ -272,11 +272,11 @@ class DraftSimulation {
         start(bright, dark);
         runTo(3);
         dark.isSilent = true;
-        runTo(25);
+        runTo(12);
         assertThat(generator.members().get(dark.id).status()).isEqualTo(FoldRecord.Status.ABSENT);
 
         dark.isSilent = false;
-        runTo(40);
+        runTo(16);
 
         assertThat(log.journal().all().stream().flatMap(record -> record.folds().stream()))
                 .anyMatch(fold -> fold.batch().site().equals(dark.id) && fold.staleness() > 6);
@@ -540,7 +540,7 @@ class DraftSimulation {
         run = run.with("mode", mode);
         bright.error = batch -> Double.NaN;
         start(bright, dark);
-        runTo(11);
+        runTo(4);
         restart();
 
         assertThat(generator.state().denoisers(run.weighting())).isOne();

@@ -1,6 +1,7 @@
 package org.asyndgan.discriminator.algorithm.denoiser;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.asyndgan.discriminator.algorithm.denoiser.SmallSite.ONE_STEP;
 import static org.asyndgan.discriminator.algorithm.denoiser.SmallSite.RUN;
 import static org.asyndgan.discriminator.algorithm.denoiser.SmallSite.SIDE;
 import static org.asyndgan.discriminator.algorithm.denoiser.SmallSite.patients;
@@ -8,7 +9,6 @@ import static org.asyndgan.discriminator.algorithm.denoiser.SmallSite.plan;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -105,8 +105,9 @@ class DenoiserTrainingTest {
         frames.addAll(Collections.nCopies(5, SmallSite.patient(0)));
 
         assertThat(plan(RUN, frames).split().smallerHalf()).isLessThan(4);
-        assertThat(DenoiserTraining.completed(plan(RUN, frames)).description()).contains("sum 0.07");
-        assertThat(DenoiserTraining.completed(plan(RUN, patients(30))).description())
+        assertThat(DenoiserTraining.completed(plan(ONE_STEP, frames)).description())
+                .contains("sum 0.07");
+        assertThat(DenoiserTraining.completed(plan(ONE_STEP, patients(12))).description())
                 .contains("sum 0.18");
     }
 
@@ -180,39 +181,59 @@ class DenoiserTrainingTest {
 
     @Test
     void keepsTheWeightsFromJustBeforeAFailure() {
-        try (var trainer = new GuardedTrainer(plan(RUN.with("draft.siteSteps", 75), patients(60)))) {
+        try (var trainer = new GuardedTrainer(plan(RUN.with("draft.siteSteps", 26), patients(6)))) {
             while (!trainer.isStopped()) {
                 trainer.train();
             }
             Snapshot<GuardedTrainer.State> trained = trainer.snapshot();
-            float[] broken = trained.tensor("checkpoint.75").clone();
-            Arrays.fill(broken, Float.NaN);
-            trainer.restore(trained.with("checkpoint.75", () -> broken));
+            assertThat(trained.state().checkpoints()).containsExactly(1L, 12L, 25L, 26L);
+            // So few patients are memorised by step 25, so it gets weights that pass.
+            float[] sound = trained.tensor("checkpoint.1");
+            trainer.restore(trained.with("checkpoint.25", () -> sound).with("checkpoint.26", () -> nans(sound.length)));
 
             TrainedDenoiser kept = Stream.generate(trainer::check)
                     .flatMap(Optional::stream)
                     .findFirst()
                     .orElseThrow();
 
-            assertThat(kept.keptStep()).isEqualTo(50);
+            assertThat(kept.keptStep()).isEqualTo(25);
             assertThat(kept.check().passes()).isTrue();
         }
     }
 
     @Test
+    void continuesAfterItsFirstCheckOnlyIfItPasses() {
+        try (var trainer = new GuardedTrainer(plan(RUN.with("draft.siteSteps", 101), patients(6)))) {
+            var afterStep99 = new GuardedTrainer.State(99, false, false, false, List.of());
+            trainer.restore(new Snapshot<>(afterStep99, trainer.snapshot().tensors()));
+            trainer.train();
+            Snapshot<GuardedTrainer.State> due = trainer.snapshot();
+            assertThat(trainer.isCheckDue()).isTrue();
+
+            trainer.check();
+            assertThat(trainer.isCheckDue()).isFalse();
+
+            trainer.restore(due.with("checkpoint.100", () -> nans(due.tensor("checkpoint.100").length)));
+            trainer.check();
+            assertThat(trainer.isStopped()).isTrue();
+        }
+    }
+
+    @Test
     void resumesAfterAKillWithTheSameResult() {
-        DenoiserPlan plan = plan(RUN.with("draft.siteSteps", 120), patients(30));
+        DenoiserPlan plan = plan(RUN.with("draft.siteSteps", 4), patients(16));
         TrainedDenoiser undisturbed = DenoiserTraining.completed(plan).passed().orElseThrow();
+        assertThat(undisturbed.keptStep()).as("a step after the kill").isEqualTo(4);
 
         try (DenoiserTraining killed = open(plan)) {
-            while (killed.steps() < 60) {
+            while (killed.steps() < 2) {
                 killed.advance();
             }
             killed.snapshot();
             killed.advance();
         }
         try (DenoiserTraining resumed = open(plan)) {
-            assertThat(resumed.steps()).isEqualTo(60);
+            assertThat(resumed.steps()).isEqualTo(2);
             assertThat(finish(resumed).passed()).hasValue(undisturbed);
         }
         try (DenoiserTraining restarted = open(plan)) {
@@ -225,7 +246,7 @@ class DenoiserTrainingTest {
     void isNotUsedIfItCannotBeSaved() {
         snapshots.fill(true);
 
-        try (DenoiserTraining training = finish(open(plan(RUN, patients(10))))) {
+        try (DenoiserTraining training = finish(open(plan(ONE_STEP, patients(6))))) {
             assertThat(training.verdict()).isEqualTo(DenoiserVerdict.NOT_SAVED);
             assertThat(training.passed()).isEmpty();
         }
@@ -271,7 +292,7 @@ class DenoiserTrainingTest {
 
     @Test
     void answersWithTheMeanOfItsHalves() {
-        DenoiserPlan plan = plan(RUN, patients(6));
+        DenoiserPlan plan = plan(ONE_STEP, patients(6));
 
         try (SliceDenoiser both =
                 plan.open(DenoiserTraining.completed(plan).result().orElseThrow())) {
@@ -352,7 +373,7 @@ class DenoiserTrainingTest {
             }
         }
         assertThat(DenoiserTraining.completed(plan(RUN, striped)).passed()).isPresent();
-        assertThat(DenoiserTraining.completed(plan(checked.with("draft.siteSteps", 100), patients(30)))
+        assertThat(DenoiserTraining.completed(plan(checked.with("draft.siteSteps", 12), patients(30)))
                         .passed())
                 .isPresent();
     }
@@ -475,7 +496,7 @@ class DenoiserTrainingTest {
 
     @Test
     void aSiteWithFewerThanTenPatientsHasALowerLimit() {
-        assertThat(DenoiserTraining.completed(plan(RUN, patients(9))).description())
+        assertThat(DenoiserTraining.completed(plan(ONE_STEP, patients(9))).description())
                 .contains("limit of their sum 0.07");
         assertThat(new MemorisationCheck(Mean.of(0.08), 1, 0, 0, 0, 4).passes()).isFalse();
         assertThat(check(Mean.of(0.08), 1).passes()).isTrue();

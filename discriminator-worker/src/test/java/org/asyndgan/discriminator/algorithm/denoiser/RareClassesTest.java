@@ -53,7 +53,7 @@ class RareClassesTest {
 
     private static List<Integer> unknownPixels(DenoiserPlan plan) {
         try (var denoiser = new SiteDenoiser()) {
-            denoiser.load(DenoiserTraining.completed(plan));
+            denoiser.load(DenoiserTraining.completed(plan.with(RUN.with("draft.siteSteps", 1))));
             var answer = (SiteCorrection) denoiser.answer(SmallSite.draft(RUN, plan.masks(), 0));
             return IntStream.range(0, SIDE * SIDE)
                     .filter(p -> Float.isNaN(answer.values().at(p)))

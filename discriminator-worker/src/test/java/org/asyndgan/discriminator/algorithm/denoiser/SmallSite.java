@@ -38,6 +38,9 @@ public final class SmallSite {
             "draft.siteSteps",
             5));
 
+    /** For tests that need a denoiser that has passed its check, but nothing that it learns. */
+    public static final RunSettings ONE_STEP = RUN.with("draft.siteSteps", 1);
+
     private SmallSite() {}
 
     public static TrainingSample patient(int number) {
