@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
+import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.LazyList;
 import org.asyndgan.cli.Asyndgan;
 import org.asyndgan.cli.dataset.SyntheticFolder;
@@ -25,6 +26,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** {@code quality} and the hostile site, on a tiny run of three sites. */
 @Tag("long")
 class FinishedRunTest {
+
+    private static final double GREY_LEVEL = 2.0 / 255;
 
     private static final List<String> SITES = List.of("east", "north", "west");
 
@@ -111,9 +114,9 @@ class FinishedRunTest {
         assertThat(LazyList.concat(images.of(Stage.NEW_MASKS)))
                 .zipSatisfy(SyntheticFolder.of(run.path()).samples(), (draft, refined) -> {
                     assertThat(draft.labels()).isEqualTo(refined.labels());
-                    // Three steps of the refiner change an image far less than other noise would.
-                    assertThat(draft.image().plus(-1, refined.image()).norm())
-                            .isStrictlyBetween(0.0, 0.02 * draft.image().norm());
+                    // After three steps, the refiner adds little but its initial grain of about one grey level.
+                    FloatTensor change = draft.image().plus(-1, refined.image());
+                    assertThat(change.norm() / Math.sqrt(change.size())).isStrictlyBetween(0.0, 2 * GREY_LEVEL);
                 });
     }
 
