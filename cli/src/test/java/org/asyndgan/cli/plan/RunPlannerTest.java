@@ -41,11 +41,11 @@ class RunPlannerTest {
         Map<String, SiteProfile> eight = new TreeMap<>(nuclei.sites());
         nuclei.sites().forEach((name, site) -> eight.put(name + "-2", site));
 
-        assertThat(plan(Preset.QUICK, Map.of()).draftSteps()).isEqualTo(140);
+        assertThat(plan(Preset.QUICK, Map.of()).draftSteps()).isEqualTo(100);
         assertThat(new RunPlanner(Preset.QUICK, Map.of())
                         .plan(new DataProfile(eight))
                         .draftSteps())
-                .isEqualTo(280);
+                .isEqualTo(200);
     }
 
     @Test
