@@ -47,8 +47,8 @@ public record RunPlanner(Preset preset, Map<String, Object> overrides) {
      */
     private static final int DENOISERS_PER_PRESET = 16;
 
-    /** A draft with fewer answers from each denoiser can end as saturated blots. The demo has this many. */
-    private static final long MIN_ANSWERS_PER_DENOISER = 35;
+    /** The demo has this many. With 15 from each denoiser, its drafts ended as saturated blots. */
+    private static final long MIN_ANSWERS_PER_DENOISER = 25;
 
     /** The smallest size that the sites' default policy allows. */
     private static final int MIN_DRAFT_SIZE = 32;
