@@ -613,15 +613,19 @@ class DraftSimulation {
         runTo(2);
         FloatTensor expected = render(bright, 1).get(0).image();
 
-        assertThat(renderFromFile(loop.generatorFile().schedule(), folder)).isEqualTo(expected);
-        assertThat(renderFromFile(NoiseSchedule.karras(3), folder)).isNotEqualTo(expected);
+        RunSettings own = loop.generatorFile().run();
+        NoiseSchedule schedule = loop.generatorFile().schedule();
+        assertThat(renderFromFile(own, schedule, folder)).isEqualTo(expected);
+        assertThat(renderFromFile(own, NoiseSchedule.karras(3), folder)).isNotEqualTo(expected);
+        assertThatThrownBy(() -> renderFromFile(own.with("draft.pretrained", "0".repeat(64)), schedule, folder))
+                .hasMessageContainingAll("other pre-trained weights", "ADG-715");
     }
 
-    private FloatTensor renderFromFile(NoiseSchedule schedule, Path folder) {
+    private FloatTensor renderFromFile(RunSettings settings, NoiseSchedule schedule, Path folder) {
         Path path = folder.resolve(GeneratorFile.NAME);
         GeneratorFile own = loop.generatorFile();
         new GeneratorFile(
-                        own.run(),
+                        settings,
                         own.weights(),
                         schedule,
                         own.version(),

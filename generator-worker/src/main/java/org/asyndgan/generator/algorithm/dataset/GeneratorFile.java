@@ -58,7 +58,7 @@ public record GeneratorFile(
     /** Each example has its own metadata entry, because JSON parsers limit the length of a string. */
     private static final String EXAMPLE = "example.";
 
-    /** Reads a file; fails with ADG-715 unless {@link #writeTo} wrote it. */
+    /** Reads a file; fails with ADG-715 unless {@link #writeTo} wrote it, with the pre-trained weights of this build. */
     public static GeneratorFile read(Path path) {
         try {
             NetworkFile file = NetworkFile.read(path);
@@ -73,8 +73,15 @@ public record GeneratorFile(
             if (examples.isEmpty()) {
                 throw new IOException("it is incomplete");
             }
+            RunSettings run = RunSettings.fromJson(contents.run());
+            // The upscaler comes from this build, and not from the file.
+            if (!run.hasBuiltInWeights()) {
+                throw new CodedException(
+                        ErrorCode.GENERATOR_FILE_UNUSABLE,
+                        path + " needs other pre-trained weights than this version of AsynDGAN has. Use the version that wrote it, or train again.");
+            }
             return new GeneratorFile(
-                    RunSettings.fromJson(contents.run()),
+                    run,
                     file,
                     contents.schedule(),
                     contents.version(),
