@@ -67,6 +67,7 @@ x-site: &site-settings
   # For the same reason, these sites send weights. With real patients, only a hospital's staff may decide that.
   ASYNDGAN_SITE_SEND_WEIGHTS: "true"
   ASYNDGAN_SITE_POLICY_APPROVAL: ${APPROVAL:-automatic}
+  ASYNDGAN_SITE_POLICY_ALLOW: draft.unchecked=${UNCHECKED:-false}
 
 services:
   kafka:

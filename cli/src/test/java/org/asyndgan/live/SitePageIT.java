@@ -289,6 +289,7 @@ class SitePageIT {
                         "--asyndgan.link.brokers=" + link.broker().bootstrapServers(),
                         "--asyndgan.link.registry=" + link.registry().url(),
                         "--asyndgan.site.name=mercy",
+                        "--asyndgan.site-policy.allow=draft.unchecked=true",
                         "--asyndgan.site.data=" + DATA,
                         "--asyndgan.state=" + folder.resolve("state"),
                         "--asyndgan.http.port=" + port)

@@ -89,6 +89,9 @@ class GuidesIT {
         }
         replacements.put("docker compose", hasPlugin ? "docker compose" : "docker-compose");
         replacements.put("--preset default", SMALL_RUN);
+        for (String command : List.of("--run-file pilot.json --dry-run review", "install-site --kit mercy")) {
+            replacements.put(command, command + " --allow draft.unchecked=true");
+        }
         replacements.put("/data/st-mary", "'" + IMAGES + "'");
         replacements.put(
                 "./asyndgan", "\"$JAVA\" -XX:TieredStopAtLevel=1 -XX:+UseSerialGC " + Asyndgan.class.getName());

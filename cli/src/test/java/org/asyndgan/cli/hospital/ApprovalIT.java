@@ -179,6 +179,7 @@ class ApprovalIT {
 
     private CompletableFuture<Integer> site(SiteId site, Map<String, Object> more) {
         Map<String, Object> settings = new HashMap<>(more);
+        settings.putIfAbsent("asyndgan.site-policy.allow", "draft.unchecked=true");
         settings.put("asyndgan.site.name", site.slug());
         settings.put("asyndgan.site.data", "../samples/nuclei/fluorescence-a");
         return start(() -> DiscriminatorWorker.run(arguments(settings)));

@@ -46,6 +46,8 @@ final class SitePolicy {
             "draft.size=32..128",
             "draft.steps=0..20000",
             "draft.siteSteps=0..2500",
+            // Otherwise the site could answer from weights that are one step away from the public ones.
+            "draft.unchecked=false",
             // Each round can disclose the U-Net's weights once more, and a longer training memorises more.
             "segmentation.rounds=0..5",
             "segmentation.steps=1..5000",

@@ -25,6 +25,7 @@ class DryRunTest {
 
     private static final Path SAMPLES = Path.of("../samples/nuclei/fluorescence-a");
 
+    private static final String UNCHECKED = "draft.unchecked=true";
     private static final Map<String, Object> SHORT_DRAFT =
             Map.of("draft.size", 32, "draft.unchecked", true, "draft.siteSteps", 3);
 
@@ -159,7 +160,7 @@ class DryRunTest {
     @CsvSource({"64..256, 2, true", "64..256, 2.1, false", "64..256, 4, false", "64/128, 4, false", "32..256, 4, true"})
     void theMinimumImageSizeAlsoLimitsTheSpacing(String sizes, double spacing, boolean isAllowed) {
         String summary = run(
-                Map.of("asyndgan.site-policy.allow", "image.size=" + sizes, "asyndgan.site.withhold-denoiser", true),
+                Map.of("asyndgan.site-policy.allow", List.of(UNCHECKED, "image.size=" + sizes), "asyndgan.site.withhold-denoiser", true),
                 Map.of("image.spacing", spacing));
 
         assertThat(summary).contains(isAllowed ? "within the site's policy" : "smaller than the policy's image.size");
@@ -220,6 +221,7 @@ class DryRunTest {
                 pictures.toString(),
                 "asyndgan.state",
                 folder.resolve("state").toString()));
+        settings.put("asyndgan.site-policy.allow", UNCHECKED);
         settings.putAll(more);
         return DiscriminatorWorker.dryRun(
                 new WorkerArguments(

@@ -68,6 +68,7 @@ class SitePolicyTest {
         "image.patch, 32, 24",
         "image.patch, 256, 264",
         "draft.siteSteps, 2500, 2501",
+        "draft.unchecked, false, true",
         "image.views, 32, 33"
     })
     void declinesASettingBeyondItsDefaultRuleUnlessItIsAllowed(String path, String inside, String outside) {

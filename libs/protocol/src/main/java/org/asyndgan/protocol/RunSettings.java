@@ -602,7 +602,7 @@ public record RunSettings(
                             "Maximum number of steps for which each site trains each half of its denoiser. A site takes at most 50 per patient. 0 means as many as the draft has")
                     long siteSteps,
             @Help(
-                            "Skips the sites' check that their denoisers' images show their masks. The data set may then be useless, so this is for trying out a set-up with few steps")
+                            "Skips the sites' check that their denoisers' images show their masks. The data set may then be useless, so this is for trying out a set-up with few steps. Except in a local run, each site must allow it")
                     boolean unchecked) {
 
         public DraftSettings {

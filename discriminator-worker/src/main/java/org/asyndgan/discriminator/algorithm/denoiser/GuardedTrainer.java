@@ -31,7 +31,7 @@ final class GuardedTrainer implements AutoCloseable {
 
     /**
      * A pre-trained network can memorise a few patients before the first regular checkpoint. The weights of step 1
-     * are unlikely to pass the style check, but they let a small site take part in a trial with {@code draft.unchecked}.
+     * do not pass the style check, but they let a small site take part in a trial with {@code draft.unchecked}.
      */
     private static final Set<Long> EARLY_CHECKPOINTS = Set.of(1L, 12L);
 

@@ -31,7 +31,6 @@ import org.asyndgan.protocol.RunSettings;
  */
 public record StyleCheck(double real, double generated, Mean margin) {
 
-    /** docs/experiments.md has the ratios of sound and of barely trained denoisers. */
     public static final double MIN_RATIO = 0.8;
 
     /** Below this Dice on real slices, the U-Net cannot tell good images from bad ones. */
@@ -39,6 +38,9 @@ public record StyleCheck(double real, double generated, Mean margin) {
 
     /** After fewer steps, a pre-trained denoiser follows the mask but often does not know the site, so it fails where the measurement leaves doubt. */
     private static final long MIN_TRUSTED_STEPS = 50;
+
+    /** The start is public, so the change of a few steps might be inverted into the images from which it came. */
+    private static final long MIN_STEPS = 12;
 
     private static final int SLICES = 40;
     private static final int STEPS = 120;
@@ -131,9 +133,12 @@ public record StyleCheck(double real, double generated, Mean margin) {
                 .orElse(0);
     }
 
-    /** Whether the ratio of the Dice scores reaches its limit; after enough steps, within the standard error. */
+    /** Whether the ratio of the Dice scores reaches its limit; after enough steps, within the standard error. The first steps never pass. */
     public boolean passes(long keptStep) {
-        return real < MIN_REAL_DICE ? keptStep >= MIN_TRUSTED_STEPS : generated >= needed(keptStep);
+        if (real < MIN_REAL_DICE) {
+            return keptStep >= MIN_TRUSTED_STEPS;
+        }
+        return keptStep >= MIN_STEPS && generated >= needed(keptStep);
     }
 
     private double needed(long keptStep) {
@@ -146,6 +151,9 @@ public record StyleCheck(double real, double generated, Mean margin) {
             return "Its images could not be measured, because the site has no suitable labelled slices, or a small U-Net cannot"
                     + " segment the real ones either. It is then used only after "
                     + MIN_TRUSTED_STEPS + " steps or more; look at the images yourself.";
+        }
+        if (keptStep < MIN_STEPS) {
+            return "Weights from fewer than " + MIN_STEPS + " steps are never used, whatever their images show.";
         }
         return String.format(
                 Locale.ROOT,

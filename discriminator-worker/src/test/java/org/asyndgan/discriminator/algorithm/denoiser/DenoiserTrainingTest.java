@@ -467,6 +467,15 @@ class DenoiserTrainingTest {
     }
 
     @Test
+    void weightsOfTheFirstStepsNeverPassTheStyleCheck() {
+        var convincing = new StyleCheck(0.7, 0.9, Mean.of(0.34, 0.34));
+
+        assertThat(convincing.passes(11)).isFalse();
+        assertThat(convincing.description(11)).contains("fewer than 12 steps");
+        assertThat(convincing.passes(12)).isTrue();
+    }
+
+    @Test
     void aLargeSiteAlwaysAttacksThePatientWithMostImages() {
         List<List<String>> patients = new ArrayList<>(Collections.nCopies(300, List.of("picture")));
         List<String> video = Collections.nCopies(500, "frame");
