@@ -160,7 +160,11 @@ class DryRunTest {
     @CsvSource({"64..256, 2, true", "64..256, 2.1, false", "64..256, 4, false", "64/128, 4, false", "32..256, 4, true"})
     void theMinimumImageSizeAlsoLimitsTheSpacing(String sizes, double spacing, boolean isAllowed) {
         String summary = run(
-                Map.of("asyndgan.site-policy.allow", List.of(UNCHECKED, "image.size=" + sizes), "asyndgan.site.withhold-denoiser", true),
+                Map.of(
+                        "asyndgan.site-policy.allow",
+                        List.of(UNCHECKED, "image.size=" + sizes),
+                        "asyndgan.site.withhold-denoiser",
+                        true),
                 Map.of("image.spacing", spacing));
 
         assertThat(summary).contains(isAllowed ? "within the site's policy" : "smaller than the policy's image.size");

@@ -78,7 +78,8 @@ public record GeneratorFile(
             if (!run.hasBuiltInWeights()) {
                 throw new CodedException(
                         ErrorCode.GENERATOR_FILE_UNUSABLE,
-                        path + " needs other pre-trained weights than this version of AsynDGAN has. Use the version that wrote it, or train again.");
+                        path
+                                + " needs other pre-trained weights than this version of AsynDGAN has. Use the version that wrote it, or train again.");
             }
             return new GeneratorFile(
                     run,
