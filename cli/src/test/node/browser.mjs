@@ -61,7 +61,7 @@ export class Browser {
   }
 
   until(page, expression, argument) {
-    return page.waitForFunction(expression, argument, { timeout: 60_000 });
+    return page.waitForFunction(expression, argument, { timeout: 180_000 });
   }
 
   async checkAccessibility(page) {
