@@ -20,7 +20,7 @@ import picocli.CommandLine.Mixin;
 @Command(
         name = "demo",
         description = {
-            "Runs the whole pipeline on the sample nuclei images. Takes about eight minutes on two cores.",
+            "Runs the whole pipeline on the sample nuclei images. Takes three to eight minutes on two cores.",
             "Starts Kafka, a schema registry, a generator, four sites and a segmentation trainer, and writes the"
                     + " synthetic data set and a report to runs/demo."
         },

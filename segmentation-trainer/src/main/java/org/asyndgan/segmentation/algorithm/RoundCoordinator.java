@@ -33,7 +33,10 @@ public final class RoundCoordinator {
     /** The share of the synthetic weights in the start if the data set is poor; the rest is random (Ash and Adams 2020). */
     private static final double SHRUNK_SHARE = 0.3;
 
-    /** By how much reversing an update may raise the mean's Dice on the synthetic images. In the demo, an honest one has reached 0.010. */
+    /**
+     * By how much reversing an update may raise the mean's Dice on the synthetic images. Honest updates have reached
+     * 0.010 in the demo, but 0.035 on the hippocampi, so some of those are left out.
+     */
     private static final double MAX_HARM = 0.015;
 
     private final RunSettings run;

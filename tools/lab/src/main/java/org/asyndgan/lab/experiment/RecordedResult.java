@@ -14,8 +14,8 @@ import org.asyndgan.segmentation.evaluation.TextTable;
 record RecordedResult(String run, String folder, List<String> flags, double ofSyntheticImages, double ofFinalModel) {
 
     static final List<RecordedResult> ALL = List.of(
-            new RecordedResult("demo", "", List.of(), 0.846, 0.876),
-            new RecordedResult("hippocampus", "hippocampus_mr", List.of("--seed=2"), 0.818, 0.846),
+            new RecordedResult("demo", "", List.of(), 0.864, 0.883),
+            new RecordedResult("hippocampus", "hippocampus_mr", List.of("--seed=2"), 0.821, 0.844),
             new RecordedResult("heart", "heart_mr", List.of(), 0.837, 0.882),
             new RecordedResult("glioma", "brain_lgg", List.of("--label-map=128=0"), 0.711, 0.808),
             new RecordedResult("brats", "brats2018_4ch", List.of(), 0.605, 0.699));
