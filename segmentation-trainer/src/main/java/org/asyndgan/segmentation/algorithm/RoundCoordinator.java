@@ -35,7 +35,7 @@ public final class RoundCoordinator {
 
     /**
      * By how much reversing an update may raise the mean's Dice on the synthetic images. Honest updates have reached
-     * 0.010 in the demo, but 0.035 on the hippocampi, so some of those are left out.
+     * 0.010 in the demo, but 0.035 on the hippocampi and 0.1 on BraTS, so some of those are left out.
      */
     private static final double MAX_HARM = 0.015;
 
