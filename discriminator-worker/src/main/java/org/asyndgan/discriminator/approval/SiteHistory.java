@@ -392,7 +392,12 @@ public final class SiteHistory {
         /** Parses the run file only once, because this is asked before every step. */
         boolean hasRounds() {
             if (hasRounds.isEmpty()) {
-                hasRounds = Optional.of(RunSettings.fromJson(seen.runFile()).hasRounds());
+                try {
+                    hasRounds = Optional.of(RunSettings.fromJson(seen.runFile()).hasRounds());
+                } catch (IllegalArgumentException e) {
+                    // Another version has reviewed this run, and this one cannot take part in its rounds.
+                    hasRounds = Optional.of(false);
+                }
             }
             return hasRounds.get();
         }

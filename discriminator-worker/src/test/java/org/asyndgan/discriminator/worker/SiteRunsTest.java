@@ -79,6 +79,21 @@ class SiteRunsTest implements ReviewedRuns.Reviewer, Announcer.Manifests {
     }
 
     @Test
+    void anOpenRunOfAnotherVersionDoesNotBlockTheApprovalOfANewOne() {
+        String runFile = WITH_ROUNDS.toJson().replace("\"siteSteps\"", "\"width\"");
+        AuditLog log = person().log();
+        log.append(AuditEntry.ofWorker(WITH_ROUNDS, AuditEvent.SEEN, "").withRunFile(runFile));
+        log.append(AuditEntry.ofWorker(WITH_ROUNDS, AuditEvent.SHARING, "fingerprint"));
+        SiteRuns runs = start(Approval.MANUAL);
+        runs.select(List.of(NEW));
+
+        approve(NEW);
+
+        assertThat(runs.select(List.of(NEW))).contains(NEW);
+        assertThat(person().reviews()).hasSize(2);
+    }
+
+    @Test
     void aSiteWithChangedFilesStoresTheModelOnceAndLaterClosesTheRun() {
         SiteRuns runs = inRoundsWithChangedFiles();
         selectAfter(Duration.ZERO, runs);
