@@ -39,7 +39,7 @@ public final class GeneratorErasure {
             What cannot be removed:
               - The generator's weights keep what they have learnt from the site. Only a new run without it excludes that.
               - What the other sites' U-Nets have learnt from its weights, and the models that they have already received.
-            - Copies of a data set, and networks trained on it: exported folders, and the trainer's state folder.
+              - Copies of a data set, and networks trained on it: exported folders, and the trainer's state folder.
               - The site's style in the generator file of a finished run, until that is made again, and in its copies.
               - The profile that the site sent for planning. Delete that file yourself.
               - Backups of the brokers and of the state folder. Delete those yourself.
@@ -75,7 +75,7 @@ public final class GeneratorErasure {
     /**
      * Erases the site from the named run, or else from all runs. Repeating the call completes an interrupted one.
      *
-     * @throws CodedException ADG-356 if no such run has the site, or the state folder is missing, lacks an unfinished
+     * @throws CodedException ADG-356 if no such run has the site, or a run cannot be read, or the state folder is missing, lacks an unfinished
      *     run, or cannot be read or changed, or the deletion of a finished data set is not confirmed
      */
     public void eraseFrom(Optional<String> name) {
@@ -109,6 +109,11 @@ public final class GeneratorErasure {
                     failures.add("The snapshots in " + state + " may hold its answers. "
                             + (e.code() == ErrorCode.SNAPSHOT_VERSION ? otherVersion : e.getMessage()));
                 }
+            }
+            if (name.isEmpty() && !catalog.unreadable().isEmpty()) {
+                failures.add(
+                        "The runs " + catalog.unreadable() + " cannot be read, and may hold its messages. Repeat the"
+                                + " command for each, with --run and the version that opened it.");
             }
         }
         if (erased > 0) {
@@ -166,8 +171,8 @@ public final class GeneratorErasure {
                     "Deleted the masks, manifests, batches, answers, scores, weights, events, dead letters and previews of "
                             + site + ".");
             if (topics.deleteNetworks()) {
-                note(
-                        "Deleted the averaged U-Nets on the brokers. Restart the trainer, which averages the other sites' weights again and replaces its final model.");
+                note("Deleted the averaged U-Nets on the brokers. Restart the trainer with --run " + run.name()
+                        + ", so that it averages the other sites' weights again and replaces its final model.");
             }
             eraseSnapshots(state);
             if (!SnapshotFolder.isUsed(state)) {

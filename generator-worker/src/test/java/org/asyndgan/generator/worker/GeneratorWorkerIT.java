@@ -25,10 +25,14 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.RecordsToDelete;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.serialization.StringSerializer;
 import org.asyndgan.base.FolderTree;
 import org.asyndgan.generator.algorithm.dataset.GeneratorFile;
 import org.asyndgan.kafka.BrokerSettings;
 import org.asyndgan.kafka.RegistrySettings;
+import org.asyndgan.kafka.codec.Topics;
 import org.asyndgan.kafka.link.GeneratorLink;
 import org.asyndgan.kafka.link.RunAdmin;
 import org.asyndgan.kafka.link.RunCatalog;
@@ -280,6 +284,25 @@ class GeneratorWorkerIT {
         FolderTree.remove(unreadable);
         Files.createDirectory(unreadable);
         erasure.eraseFrom(Optional.empty());
+    }
+
+    @Test
+    void anErasureReportsTheRunsThatThisVersionCannotRead() {
+        site(mercy, Map.of(), Map.of());
+        ends(generator("one", Map.of(SITES, "mercy"), TINY), Worker.DONE);
+        try (var producer = new KafkaProducer<>(
+                link().broker().properties("other-version"), new StringSerializer(), new StringSerializer())) {
+            producer.send(new ProducerRecord<>(Topics.runs(link().federation()).name(), "old", "unreadable"));
+        }
+        List<String> lines = new ArrayList<>();
+        var erasure = new GeneratorErasure(link(), state, new SiteId("mercy"), lines::add, question -> true);
+
+        assertThatThrownBy(() -> erasure.eraseFrom(Optional.empty()))
+                .hasMessageContainingAll("not erased from every run", "[old]", "version", "(ADG-356)");
+        assertThat(lines).contains("Run one:");
+        assertThatThrownBy(() -> erasure.eraseFrom(Optional.of("old")))
+                .hasMessageContainingAll("Run old", "version", "(ADG-130)");
+        erasure.eraseFrom(Optional.of("one"));
     }
 
     private RunSettings settings() {

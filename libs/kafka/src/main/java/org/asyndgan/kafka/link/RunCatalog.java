@@ -6,7 +6,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.kafka.Resources;
@@ -35,6 +37,7 @@ public final class RunCatalog implements AutoCloseable {
     private final SchemaRegistry registry;
     private final LogReader reader;
     private final List<RunStatus> latestFirst = new ArrayList<>();
+    private final Set<String> unreadable = new TreeSet<>();
 
     /** When to read the topic again because a record was skipped; the registry may have lacked its schema only briefly. */
     private OptionalLong retryNanos = OptionalLong.empty();
@@ -87,10 +90,18 @@ public final class RunCatalog implements AutoCloseable {
         return List.copyOf(latestFirst);
     }
 
-    /** Skips unreadable records, so that a run opened by a later version does not block all other runs. */
+    /** The names of the runs that {@link #runs} has left out because it cannot read them, such as those of another version. */
+    public synchronized List<String> unreadable() {
+        return List.copyOf(unreadable);
+    }
+
+    /** Skips unreadable records, so that a run opened by another version does not block all other runs. */
     private Optional<RunStatus> decode(ConsumerRecord<String, byte[]> record) {
         return registry.read(topic, record.value()).match(Optional::of, reason -> {
             LOG.warn("Skipped a run, whose record {} offset={}", reason, record.offset());
+            if (record.key() != null && unreadable.size() < maxRuns) {
+                unreadable.add(record.key());
+            }
             Duration backoff = Duration.ofSeconds(1L << Math.min(retries, MAX_DOUBLINGS));
             retryNanos = OptionalLong.of(System.nanoTime() + backoff.toNanos());
             return Optional.empty();
@@ -98,6 +109,7 @@ public final class RunCatalog implements AutoCloseable {
     }
 
     private void put(RunStatus status) {
+        unreadable.remove(status.settings().name());
         named(status.settings().name(), latestFirst).ifPresent(latestFirst::remove);
         if (latestFirst.size() == maxRuns) {
             int oldestFinished =
@@ -143,11 +155,18 @@ public final class RunCatalog implements AutoCloseable {
     /**
      * Returns the named run, or the latest run if no name is given.
      *
-     * @throws TransportException ADG-130 if there is none
+     * @throws TransportException ADG-130 if there is none, or the named one cannot be read
      */
     public RunStatus require(Optional<String> name) {
         List<String> names =
                 runs().stream().map(status -> status.settings().name()).toList();
+        if (name.filter(unreadable()::contains).isPresent()) {
+            throw new TransportException(
+                    ErrorCode.NO_SUCH_RUN,
+                    "Run " + name.get()
+                            + " cannot be read. Use the version that opened it, or check the schema registry.",
+                    null);
+        }
         String message = "Federation " + link.federation() + " has no run " + name.orElse("yet") + "; its runs are "
                 + names + ". Check --run and the federation, or start the generator first.";
         return name.map(this::find)
