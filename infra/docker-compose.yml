@@ -136,7 +136,7 @@ services:
       - --segmentation-steps=${SEGMENTATION_STEPS:-500}
       - --segmentation-rounds=${ROUNDS:-5}
       - --image-channels=R,G,B
-      # A small draft and data set, as in the demo.
+      # A small draft and data set.
       - --draft-site-steps=${SITE_STEPS:-60}
       - --draft-unchecked=${UNCHECKED:-false}
       - --generator-samples=${SAMPLES:-300}

@@ -100,7 +100,7 @@ public record SyntheticFolder(Path path) {
             throw new CodedException(
                     ErrorCode.OTHER_DATASET,
                     path + " is not a synthetic data set: its " + RUN_FILE + " cannot be read (" + FileErrors.reason(e)
-                            + "). Use a folder that `asyndgan dataset` or `asyndgan train` wrote.",
+                            + "). Use a folder that `asyndgan dataset` or `asyndgan train` wrote, with the version that wrote it.",
                     e);
         }
     }

@@ -70,8 +70,8 @@ final class RunJson {
         Map<String, Object> known = flatten("", tree);
         changes.forEach((path, value) -> {
             if (!known.containsKey(path)) {
-                throw new IllegalArgumentException(
-                        "A run has no setting '" + printable(path) + "'; `asyndgan generator --help` lists them");
+                throw new IllegalArgumentException("A run has no setting '" + printable(path)
+                        + "'; it is misspelt or from another version, see docs/settings.md");
             }
             int dot = path.indexOf('.');
             ObjectNode group = dot < 0 ? tree : (ObjectNode) tree.get(path.substring(0, dot));
