@@ -46,6 +46,8 @@ class GuidesIT {
             "--steps 12 --mode sync --image-size 32 --draft-unchecked --draft-site-steps 3"
                     + " --generator-samples 20 --segmentation-steps 2";
 
+    private static final String ALLOW_SMALL_RUN = " --allow draft.unchecked=true";
+
     /** The servers do not run long enough to gain from the optimising compiler. */
     private static final String QUICK_START =
             """
@@ -89,9 +91,6 @@ class GuidesIT {
         }
         replacements.put("docker compose", hasPlugin ? "docker compose" : "docker-compose");
         replacements.put("--preset default", SMALL_RUN);
-        for (String command : List.of("--run-file pilot.json --dry-run review", "install-site --kit mercy")) {
-            replacements.put(command, command + " --allow draft.unchecked=true");
-        }
         replacements.put("/data/st-mary", "'" + IMAGES + "'");
         replacements.put(
                 "./asyndgan", "\"$JAVA\" -XX:TieredStopAtLevel=1 -XX:+UseSerialGC " + Asyndgan.class.getName());
@@ -130,16 +129,18 @@ class GuidesIT {
         run("cp mercy.json st-mary.json");
         run(next(centreGuide, "plan"));
         send("pilot.json", "/home/alice/pilot.json");
-        assertThat(atHospital(next(hospitalGuide, "--dry-run")).output()).contains("within the site's policy");
+        assertThat(atHospital(next(hospitalGuide, "--dry-run") + ALLOW_SMALL_RUN)
+                        .output())
+                .contains("within the site's policy");
         assertThat(atHospital("cat review/run.json").output()).containsPattern("\"name\" *: \"pilot\"");
         String secret = atHospital("cat state/site-mercy.secret").output();
-        atHospital(next(hospitalGuide, "install-site")).output();
+        atHospital(next(hospitalGuide, "install-site") + ALLOW_SMALL_RUN).output();
         assertThat(atHospital("sudo cat /var/lib/asyndgan/site-mercy.secret").output())
                 .as("the secret behind the reviewed masks")
                 .isEqualTo(secret);
 
-        start(
-                "./asyndgan site --kit federation/kits/st-mary --data /data/st-mary --approval automatic --state st-mary");
+        start("./asyndgan site --kit federation/kits/st-mary --data /data/st-mary --approval automatic --state st-mary"
+                + ALLOW_SMALL_RUN);
         Command generator = start(next(centreGuide, "asyndgan generator"));
         Awaitility.await()
                 .atMost(PATIENCE)

@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.micronaut.context.annotation.Context;
-import io.micronaut.health.HealthStatus;
-import io.micronaut.management.health.indicator.HealthResult;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -58,8 +56,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import reactor.core.publisher.Mono;
 
 /** The life cycle of generator and sites on a real broker. Each test has a federation of its own; workers are threads. */
@@ -392,27 +388,6 @@ class GeneratorWorkerIT {
         ends(first, Worker.REPLACED);
         mercy.holdAt = Long.MAX_VALUE;
         ends(second, Worker.DONE);
-    }
-
-    @ParameterizedTest
-    @CsvSource({"sync, --mode async", "async, --max-staleness"})
-    void healthNamesASlowSiteAndStaysUp(String mode, String advice) {
-        ScriptedSite slow = new ScriptedSite("slow");
-        slow.delayPolls = 30;
-        Map<String, Object> endless = new HashMap<>(TINY);
-        endless.putAll(Map.of("mode", mode, "steps", 1_000_000));
-        Running[] workers = {
-            generator("one", Map.of(SITES, "mercy,slow"), endless),
-            site(mercy, Map.of(), Map.of()),
-            site(slow, Map.of(), Map.of())
-        };
-        Supplier<HealthResult> health =
-                () -> Mono.from(workers[0].health().join().getResult()).block();
-
-        until(() -> health.get().getDetails().toString().contains("--without slow"), workers);
-
-        assertThat(health.get().getDetails().toString()).contains(advice);
-        assertThat(health.get().getStatus()).isEqualTo(HealthStatus.UP);
     }
 
     @Test

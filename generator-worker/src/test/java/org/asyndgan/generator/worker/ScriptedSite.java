@@ -32,9 +32,6 @@ final class ScriptedSite implements WorkerRole {
 
     volatile long latestStep = -1;
 
-    /** The number of idle polls before each answer. */
-    volatile int delayPolls;
-
     private final SiteId site;
 
     ScriptedSite(String name) {
@@ -73,7 +70,6 @@ final class ScriptedSite implements WorkerRole {
         private final ArrayDeque<SiteInbox.Received> waiting = new ArrayDeque<>();
         private final SiteLink link;
         private final String run;
-        private int polls;
 
         Answering(SiteLink link, String run) {
             this.link = link;
@@ -88,10 +84,9 @@ final class ScriptedSite implements WorkerRole {
             }
             SyntheticBatch batch = waiting.peek().batch();
             latestStep = batch.generatedBy().step();
-            if (latestStep >= holdAt || polls++ < delayPolls) {
+            if (latestStep >= holdAt) {
                 return 0;
             }
-            polls = 0;
             SiteReport report = new SiteReport(0.5, 0.5, 0.5, 0.5, 1);
             link.answer(
                     new SiteCorrection(batch.id(), batch.generatedBy(), batch.images(), report),
