@@ -489,7 +489,7 @@ class DraftSimulation {
     @Tag("long")
     void aRefinerThatLeavesItsDraftsStopsAtTheSameStepAfterARestartAndIsNotExported(@TempDir Path folder) {
         run = run.with(Map.of("steps", 400, "learningRate", 0.01, "mode", FoldMode.SYNC));
-        bright.pullToGrey = -1;
+        bright.wantsGrain = true;
         start(bright);
         runTo(25);
         loop.snapshot();
@@ -684,7 +684,7 @@ class DraftSimulation {
         int masks = 1;
         double lesion;
         double red;
-        double pullToGrey = 1e-3;
+        boolean wantsGrain;
         boolean hasDenoiser = true;
         boolean isSilent;
         ToDoubleFunction<SyntheticBatch> error = batch -> 0;
@@ -721,11 +721,16 @@ class DraftSimulation {
                 FloatTensor values = FloatTensor.generate(
                         i -> batch.isDraft()
                                 ? truth(i % MASK.size()) + tint(i) + error.applyAsDouble(batch)
-                                : pullToGrey * batch.images().at(i) - tint(i),
+                                : gradient(batch.images(), i),
                         batch.images().shape());
                 var report = new SiteReport(0, 0, 0, 0, 1);
                 end.answer(new SiteCorrection(batch.id(), batch.generatedBy(), values, report), delivery.offset() + 1);
             }
+        }
+
+        /** Pulls an element slightly towards grey, or else pushes it away from its neighbour. */
+        private double gradient(FloatTensor images, int element) {
+            return wantsGrain ? images.at(element ^ 1) - images.at(element) : 1e-3 * images.at(element) - tint(element);
         }
 
         private double tint(int element) {

@@ -126,6 +126,8 @@ class ComparisonTest {
 
     @Test
     void fineTunesTheSameUNetWhetherItsPretrainingIsReusedOrRepeated() {
+        // After two steps, different weights still predict the same masks.
+        run = run.with(Map.of("segmentation.steps", 30, "segmentation.learningRate", 0.02));
         List<UNetScore> scores = run("a", "own-east", "synthetic", "both-east");
 
         UNetScore both = scores.get(2);
