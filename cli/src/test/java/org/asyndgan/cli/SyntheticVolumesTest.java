@@ -59,7 +59,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Two sites have six volumes each, of 48 x 48 x 8 voxels of 2 x 2 x 3 mm, with a bright lesion in a body. The body is
- * darker at north. A third of the lesions have a core. The draft and the refiner take one step each, so the images are close to each site's mean intensities.
+ * darker at north. A third of the lesions have a core. The draft and the refiner take one step each, so the images only vary around each site's mean intensities.
  */
 @Tag("long")
 class SyntheticVolumesTest {
@@ -222,9 +222,7 @@ class SyntheticVolumesTest {
                 .mapToObj(realLabels()::get)
                 .toList();
         assertThat(labelsIn(export.path())).hasSize(12).isSubsetOf(ofMercy);
-        assertThat(export.samples().subList(48, 96))
-                .map(SyntheticVolumesTest::tissueOf)
-                .allMatch(tissue -> tissue < -0.1);
+        assertHaveStyleOfNorth(export.samples().subList(48, 96));
     }
 
     @Test
@@ -290,7 +288,7 @@ class SyntheticVolumesTest {
                 .doesNotContainAnyElementsOf(realLabels())
                 .allMatch(labels ->
                         labels.voxels().contains(2) && labels.spacing().equals(SPACING));
-        assertThat(new SyntheticFolder(out).samples()).allMatch(sample -> tissueOf(sample) < -0.1);
+        assertHaveStyleOfNorth(new SyntheticFolder(out).samples());
         assertThat(out.resolve("README.md")).content().contains("--seed 1").doesNotContain("north");
     }
 
@@ -447,6 +445,22 @@ class SyntheticVolumesTest {
                 .mapToDouble(sample.image()::at)
                 .toArray();
         return values.length == 0 ? -1 : StatUtils.percentile(values, 50);
+    }
+
+    /** Compares means, because the pre-trained start draws light and dark regions into single slices. */
+    private static void assertHaveStyleOfNorth(List<TrainingSample> samples) {
+        List<TrainingSample> ofMercy = published.stream()
+                .limit(48)
+                .map(SyntheticSample::toTrainingSample)
+                .toList();
+        assertThat(meanTissueOf(samples)).isLessThan(meanTissueOf(ofMercy) - 0.4);
+    }
+
+    private static double meanTissueOf(List<TrainingSample> samples) {
+        return samples.stream()
+                .mapToDouble(SyntheticVolumesTest::tissueOf)
+                .average()
+                .orElseThrow();
     }
 
     /** Each patient's labels as class indices, followed by their mirror image. */

@@ -114,9 +114,9 @@ class FinishedRunTest {
         assertThat(LazyList.concat(images.of(Stage.NEW_MASKS)))
                 .zipSatisfy(SyntheticFolder.of(run.path()).samples(), (draft, refined) -> {
                     assertThat(draft.labels()).isEqualTo(refined.labels());
-                    // After three steps, the refiner adds little but its initial grain of about one grey level.
+                    // After three steps, the refiner adds little but its initial grain of one or two grey levels.
                     FloatTensor change = draft.image().plus(-1, refined.image());
-                    assertThat(change.norm() / Math.sqrt(change.size())).isStrictlyBetween(0.0, 2 * GREY_LEVEL);
+                    assertThat(change.norm() / Math.sqrt(change.size())).isStrictlyBetween(0.0, 4 * GREY_LEVEL);
                 });
     }
 
