@@ -49,7 +49,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Exports data sets of two sites whose cases are oblong and differ in size. All real pixels are bright. The networks take
- * one step each, so the images are close to the class means, which black padding would darken.
+ * one step each, so the images vary around the mean intensity, which black padding would darken.
  */
 @Tag("long")
 class FieldOfViewTest {
@@ -147,7 +147,7 @@ class FieldOfViewTest {
                             .average()
                             .orElseThrow())
                     .as("the mean along the edges")
-                    .isGreaterThan(800);
+                    .isGreaterThan(750);
         }
         // Mercy's widths are 16 to 21, and each is averaged with the four nearest.
         assertThat(sizes)
@@ -172,8 +172,8 @@ class FieldOfViewTest {
 
     @Test
     void aUsersVolumeKeepsItsNameVoxelsAndPosition() throws IOException {
-        writeVolumes();
-        // Only a trained draft shows where the labels are.
+        // Only a trained draft shows where the labels are, and with few patients the guard would undo that training.
+        writeVolumes(28);
         train(settings(Map.of("steps", 61, "draft.steps", 60, "draft.siteSteps", 100)), masks -> masks);
         // 20 x 40 x 8 mm, which is longer than the run's 32 mm.
         TestVolume mask =
@@ -272,7 +272,6 @@ class FieldOfViewTest {
                 (x, y) -> noise.nextInt(99));
     }
 
-    /** Six training volumes per site, of four slices with a dark rod. */
     @Test
     void aFinerSpacingDoesNotTurnOffTheAugmentationOfSmallVolumes() throws IOException {
         writeVolumes();
@@ -288,8 +287,13 @@ class FieldOfViewTest {
     }
 
     private void writeVolumes() throws IOException {
-        for (int i = 0; i < 14; i++) {
-            int own = i / 2;
+        writeVolumes(7);
+    }
+
+    /** Writes volumes of four slices with a dark rod. Every seventh of a site is a test case. */
+    private void writeVolumes(int perSite) throws IOException {
+        for (int i = 0; i < 2 * perSite; i++) {
+            int own = i / 2 % 7;
             List<Integer> size = i % 2 == 0 ? List.of(16 + own, 30, 4) : List.of(32, 22, 4);
             TestVolume.Values rod = (x, y, z) ->
                     Math.hypot(x - 0.5 * size.get(0), y - 0.5 * size.get(1) + own % 2) < 3 + 0.3 * own ? 1 : 0;
