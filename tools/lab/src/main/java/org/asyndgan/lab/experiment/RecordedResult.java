@@ -17,7 +17,7 @@ record RecordedResult(String run, String folder, List<String> flags, double ofSy
             new RecordedResult("demo", "", List.of(), 0.864, 0.883),
             new RecordedResult("hippocampus", "hippocampus_mr", List.of("--seed=2"), 0.821, 0.844),
             new RecordedResult("heart", "heart_mr", List.of(), 0.837, 0.880),
-            new RecordedResult("glioma", "brain_lgg", List.of("--label-map=128=0"), 0.711, 0.808),
+            new RecordedResult("glioma", "brain_lgg", List.of("--label-map=128=0"), 0.740, 0.813),
             new RecordedResult("brats", "brats2018_4ch", List.of(), 0.585, 0.677));
 
     /** Async runs differ from each other, so a smaller loss may be chance. */
