@@ -283,12 +283,13 @@ class GeneratorWorkerIT {
     }
 
     @Test
-    void anErasureReportsTheRunsThatThisVersionCannotRead() {
+    void anErasureReportsTheRunsThatThisVersionCannotRead() throws Exception {
         site(mercy, Map.of(), Map.of());
         ends(generator("one", Map.of(SITES, "mercy"), TINY), Worker.DONE);
         try (var producer = new KafkaProducer<>(
                 link().broker().properties("other-version"), new StringSerializer(), new StringSerializer())) {
-            producer.send(new ProducerRecord<>(Topics.runs(link().federation()).name(), "old", "unreadable"));
+            producer.send(new ProducerRecord<>(Topics.runs(link().federation()).name(), "old", "unreadable"))
+                    .get();
         }
         List<String> lines = new ArrayList<>();
         var erasure = new GeneratorErasure(link(), state, new SiteId("mercy"), lines::add, question -> true);
