@@ -126,6 +126,8 @@ class FieldOfViewTest {
         assertThat(ProfileChecks.lostClasses(
                         data, settings(Map.of("image.body", true)).dataset()))
                 .hasSize(isInside ? 0 : 1);
+        RunSettings onPet = settings(Map.of("image.body", true)).with("image.channels", List.of("PET:fixed:0..1000"));
+        assertThat(ProfileChecks.lostClasses(data, onPet.dataset())).isEmpty();
     }
 
     @Test

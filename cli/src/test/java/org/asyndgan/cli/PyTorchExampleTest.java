@@ -85,10 +85,10 @@ class PyTorchExampleTest {
      * that. The frames are smaller than the scan, about as large, and larger.
      */
     @ParameterizedTest
-    @CsvSource({"40, 1.0", "64, 1.0", "96, 0.8"})
-    void givesTheMaskOfSegmentForAScanWithMuchAir(int size, double spacing) throws Exception {
+    @CsvSource({"T1, 40, 1.0", "T1, 64, 1.0", "T1, 96, 0.8", "PET:fixed:0..400, 64, 1.0"})
+    void givesTheMaskOfSegmentForAScanWithMuchAir(String channel, int size, double spacing) throws Exception {
         RunSettings run = RunSettings.DEFAULT
-                .with(Map.of("image.channels", List.of("T1"), "image.labels", List.of(0, 3, 7), "image.body", true))
+                .with(Map.of("image.channels", List.of(channel), "image.labels", List.of(0, 3, 7), "image.body", true))
                 .with(Map.of("image.plane", "AXIAL", "image.size", size, "image.spacing", spacing))
                 .with(Map.of("segmentation.width", 4, "segmentation.depth", 2));
         var random = new SplittableRandom(1);

@@ -3,7 +3,6 @@ package org.asyndgan.unet;
 import java.util.List;
 import java.util.Optional;
 import org.asyndgan.base.FloatTensor;
-import org.asyndgan.imaging.dataset.Modality;
 import org.asyndgan.imaging.image.BodyMask;
 import org.asyndgan.imaging.image.Box;
 import org.asyndgan.protocol.RunSettings;
@@ -19,14 +18,9 @@ final class BodyWindow {
 
     private BodyWindow() {}
 
-    /**
-     * Returns the box around all that is brighter than air in any channel of [C, H, W]; empty if the slice is all air.
-     * In a fixed range, such as that of PET, tissue can be as dark as air, so the whole slice counts.
-     */
+    /** Returns the box around all that is brighter than air in any channel of [C, H, W]; empty if the slice is all air. */
     static Optional<Box> bodyIn(RunSettings run, FloatTensor image) {
-        boolean showsAir =
-                run.image().body() && run.image().modalities().stream().noneMatch(Modality::isFixed);
-        return showsAir ? BodyMask.boxOfTissue(image) : Optional.of(whole(image));
+        return run.dataset().skipsAir() ? BodyMask.boxOfTissue(image) : Optional.of(whole(image));
     }
 
     /**

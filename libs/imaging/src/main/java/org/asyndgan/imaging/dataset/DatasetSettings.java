@@ -58,6 +58,11 @@ public record DatasetSettings(
         return plane != Plane.NONE;
     }
 
+    /** Whether the U-Nets take dark surroundings for air. In a fixed range, such as that of PET, tissue can be as dark. */
+    public boolean skipsAir() {
+        return body && channels.stream().noneMatch(Modality::isFixed);
+    }
+
     /** The size of an image after resampling and before padding, given its size and the distances of its pixels. */
     public Resize scaled(int height, int width, double rowSpacing, double columnSpacing) {
         double high = height * rowSpacing;

@@ -278,7 +278,7 @@ public final class ProfileChecks {
                         + " is narrower than one pixel of the run, so the masks would lose or distort it. Use " + flag
                         + ".")));
         data.sites().forEach((name, site) -> {
-            if (run.body() && site.labelsInAir()) {
+            if (run.skipsAir() && site.labelsInAir()) {
                 warnings.add(new Warning(
                         WarningCode.LOST_CLASS,
                         "At site " + name
