@@ -396,7 +396,7 @@ public final class GeneratorLoop {
     }
 
     /**
-     * Publishes the synthetic data set. Repeating the call after a crash gives the same samples. If a site withdraws
+     * Publishes the synthetic data set. After a crash, the call continues with the same samples. If a site withdraws
      * before the last samples are written, publishing starts again with a higher revision. No site returns during a
      * call, which bounds the number of restarts.
      *
@@ -407,7 +407,7 @@ public final class GeneratorLoop {
         revise(Member::altersDataset);
         while (canPublish()) {
             SyntheticDataset dataset = new SyntheticDataset(generator, datasets);
-            if (dataset.samples(this::publishUnlessRevised)) {
+            if (dataset.samples(outbox.lastSampleIndex(generator.state().revision()), this::publishUnlessRevised)) {
                 dataset.warnings().forEach(observer::datasetWarning);
                 published = Optional.of(dataset);
                 return true;

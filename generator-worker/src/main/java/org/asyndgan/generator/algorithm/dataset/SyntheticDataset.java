@@ -52,21 +52,28 @@ public final class SyntheticDataset {
     /**
      * Generates the samples in order, a few at a time.
      *
+     * @param from the index of a sample; the groups before its own are skipped, and their cases are not generated
      * @return false if the consumer has ended it early, by returning false
      */
-    public boolean samples(Predicate<List<SyntheticSample>> consumer) {
-
-        int count = plan.masks().stream().mapToInt(CaseMask::depth).sum();
-        Writer writer = new Writer(count, consumer);
-        List<Order> orders = new LazyList<>(plan.cases().size(), number -> {
+    public boolean samples(int from, Predicate<List<SyntheticSample>> consumer) {
+        int[] depths = plan.masks().stream().mapToInt(CaseMask::depth).toArray();
+        Writer writer =
+                new Writer(from - from % SAMPLES_PER_WRITE, IntStream.of(depths).sum(), consumer);
+        int firstCase = 0;
+        while (writer.index + depths[firstCase] <= writer.first) {
+            writer.index += depths[firstCase++];
+        }
+        List<Order> orders = new LazyList<>(depths.length, number -> {
             DatasetPlan.Case one = plan.cases().get(number);
             return new Order(one.mask(), generator.style(one.style()), noise(run, number));
         });
-        return generator.renderer().renderAll(orders, Stages::finished, (order, slices) -> {
-            writer.slice = 0;
-            writer.view = order.mask().fieldOfView();
-            return slices.stream().allMatch(writer::add);
-        });
+        return generator
+                .renderer()
+                .renderAll(orders.subList(firstCase, depths.length), Stages::finished, (order, slices) -> {
+                    writer.slice = 0;
+                    writer.view = order.mask().fieldOfView();
+                    return slices.stream().allMatch(writer::add);
+                });
     }
 
     /** The seed of the images of a case, by its position in the plan. */
@@ -166,9 +173,10 @@ public final class SyntheticDataset {
                 .count();
     }
 
-    /** Numbers the samples, and passes them on in small groups. */
+    /** Numbers the samples, and passes them on in small groups, from the one with the index {@code first}. */
     private final class Writer {
 
+        private final int first;
         private final int count;
         private final Predicate<List<SyntheticSample>> consumer;
         private final List<SyntheticSample> pending = new ArrayList<>();
@@ -176,13 +184,18 @@ public final class SyntheticDataset {
         private int slice;
         private FieldOfView view;
 
-        Writer(int count, Predicate<List<SyntheticSample>> consumer) {
+        Writer(int first, int count, Predicate<List<SyntheticSample>> consumer) {
+            this.first = first;
             this.count = count;
             this.consumer = consumer;
         }
 
         boolean add(TrainingSample sample) {
-            pending.add(SyntheticSample.of(generator.version(), index++, count, slice++, sample, view, origin));
+            if (index >= first) {
+                pending.add(SyntheticSample.of(generator.version(), index, count, slice, sample, view, origin));
+            }
+            index++;
+            slice++;
             if (pending.size() < SAMPLES_PER_WRITE && index < count) {
                 return true;
             }

@@ -31,6 +31,7 @@ import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SampleOrigin;
 import org.asyndgan.protocol.SiteId;
 import org.asyndgan.protocol.SiteShare;
+import org.asyndgan.protocol.SlicePosition;
 import org.asyndgan.protocol.SyntheticSample;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -53,12 +54,50 @@ class SyntheticDatasetTest {
     private final List<String> generated = new ArrayList<>();
     private final List<FoldRecord.MemberChange> memberChanges = new ArrayList<>();
     private RunSettings base = LinearNetwork.RUN;
+    private int resumedAt;
 
     @Test
     void usesEveryMaskOnceInTheStyleOfItsSite() {
         assertThat(publishSamples(0)).extracting(List::size).containsExactly(4);
 
         assertThat(generated).containsExactlyInAnyOrder("0 as mercy", "1 as mercy", "2 as mercy", "3 as north");
+    }
+
+    @Test
+    void generatesNoEarlierGroupAgainWhenItResumes() {
+        List<List<SyntheticSample>> undisturbed = publishSamples(20);
+        generated.clear();
+        resumedAt = 15;
+
+        assertThat(publishSamples(20)).isEqualTo(undisturbed.subList(1, 3));
+        assertThat(generated).hasSize(12);
+    }
+
+    @Test
+    void resumesInTheMiddleOfAVolume() {
+        RunSettings run = LinearNetwork.RUN
+                .with(Map.of("image.plane", "AXIAL", "image.spacing", 1.0, "image.sliceSpacing", 2.0))
+                .with(Map.of("generator.siteCode", 0, "generator.realMasks", true, "generator.samples", 20));
+        Network network = new LinearNetwork(2, 1, 0.1f, 0.5f);
+        var generator = new CentralGenerator(run, network, new Momentum(network.parameters()));
+        for (int i = 0; i < 20; i++) {
+            LabelMap labels = LabelMap.of(1, 1, 2, new byte[] {(byte) (i % 3 == 0 ? 1 : 0)});
+            var position = Optional.of(new SlicePosition(i / 5, i % 5, 2));
+            List<PatientCount> patients = Collections.nCopies(2, PatientCount.MANY);
+            generator
+                    .masks()
+                    .add(UnpaddedMasks.of(MERCY, "m" + i, labels, position, Set.of(), Optional.empty(), patients), i);
+        }
+        generator.apply(CentralGeneratorTest.joining(MERCY, 20));
+        List<SyntheticSample> all = new ArrayList<>();
+        datasetOf(generator).samples(0, all::addAll);
+        assertThat(all.get(8).slice()).isEqualTo(3);
+
+        for (int from = 0; from < all.size(); from++) {
+            List<SyntheticSample> rest = new ArrayList<>();
+            datasetOf(generator).samples(from, rest::addAll);
+            assertThat(rest).isEqualTo(all.subList(from / 8 * 8, all.size()));
+        }
     }
 
     @Test
@@ -175,7 +214,7 @@ class SyntheticDatasetTest {
         generator.masks().add(UnpaddedMasks.of(MERCY, "m", LabelMap.of(1, 3, 3, mask)), 0);
         generator.apply(CentralGeneratorTest.joining(MERCY, 1));
         List<SyntheticSample> samples = new ArrayList<>();
-        datasetOf(generator).samples(samples::addAll);
+        datasetOf(generator).samples(0, samples::addAll);
         return samples;
     }
 
@@ -208,7 +247,7 @@ class SyntheticDatasetTest {
         generator.apply(CentralGeneratorTest.changing(NORTH, FoldRecord.Status.REVOKED, 10));
         List<SyntheticSample> samples = new ArrayList<>();
 
-        datasetOf(generator).samples(samples::addAll);
+        datasetOf(generator).samples(0, samples::addAll);
 
         assertThat(samples)
                 .extracting(SyntheticSample::labels)
@@ -267,7 +306,7 @@ class SyntheticDatasetTest {
         var promised =
                 new FoldRecord(GeneratorVersion.INITIAL, List.of(), List.of(), memberChanges, List.of(), Map.of(), 0);
         generator.apply(new FoldStep(promised, Map.of()));
-        datasetOf(generator).samples(passes::add);
+        datasetOf(generator).samples(resumedAt, passes::add);
         return passes;
     }
 

@@ -108,7 +108,7 @@ public class CentralGeneratorTest {
         generator.apply(joining(north, 39));
 
         new SyntheticDataset(generator, new DatasetPlanner(generator.run(), generator.masks(), MaskProgress.NONE))
-                .samples(samples -> true);
+                .samples(0, samples -> true);
 
         assertThat(passes).allMatch(pass -> 4 * pass.dim(0) <= RUN.rowsPerPass());
         assertThat(passes.stream().mapToInt(pass -> pass.dim(0)).sum()).isEqualTo(1 + 39);

@@ -60,8 +60,6 @@ public final class GeneratorLink implements GeneratorInbox, GeneratorOutbox, Aut
     private final LogReader scanner;
     private final LogReader inbox;
     private final JournalReader journal;
-    private int revision = -1;
-    private int lastSampleFound;
 
     /** Connects to the topics of all current and former sites of the run, as passed to {@link RunAdmin#open}. */
     public GeneratorLink(LinkSettings link, RunSettings run, Collection<SiteId> sites) {
@@ -226,19 +224,13 @@ public final class GeneratorLink implements GeneratorInbox, GeneratorOutbox, Aut
         writer.write(Stream.of(registry.record(topics.dead(), letter)));
     }
 
-    /** Skips the lists of samples that an earlier generator completed, so a restart repeats at most one list. */
     @Override
     public void publishSamples(List<SyntheticSample> samples) {
-        if (samples.get(0).origin().revision() != revision) {
-            revision = samples.get(0).origin().revision();
-            lastSampleFound = lastSampleIndex();
-        }
-        if (samples.stream().anyMatch(sample -> sample.index() >= lastSampleFound)) {
-            writer.write(samples.stream().map(sample -> registry.record(topics.samples(), sample)));
-        }
+        writer.write(samples.stream().map(sample -> registry.record(topics.samples(), sample)));
     }
 
-    private int lastSampleIndex() {
+    @Override
+    public int lastSampleIndex(int revision) {
         scanner.require(topics.samples());
         long end = scanner.end(topics.samples());
         return (end == 0 ? Optional.<ConsumerRecord<String, byte[]>>empty() : scanner.at(topics.samples(), end - 1))

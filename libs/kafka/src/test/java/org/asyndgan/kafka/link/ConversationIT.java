@@ -93,31 +93,15 @@ class ConversationIT {
     }
 
     @Test
-    void aGeneratorThatRestartsWhilePublishingRepeatsOnlyItsLastListOfSamples() {
-        for (int published : new int[] {4, 2, 6}) {
-            try (GeneratorLink restarted = new GeneratorLink(run.link, SETTINGS, List.of(MERCY))) {
-                for (int i = 0; i < published; i += 2) {
-                    restarted.publishSamples(List.of(sample(i, 6), sample(i + 1, 6)));
-                }
-            }
-        }
-
-        List<Integer> indices = new ArrayList<>();
-        run.open(RunTail.samples(run.link, SETTINGS)).readToEnd(sample -> indices.add(sample.index()));
-        assertThat(indices).containsExactly(0, 1, 2, 3, 2, 3, 4, 5);
-    }
-
-    @Test
-    void aGeneratorPublishesANewRevisionFromItsFirstSample() {
-        run.generator().publishSamples(List.of(sample(0, 3), sample(1, 3)));
+    void aRestartedGeneratorFindsTheLastSampleOfItsOwnRevisionOnly() {
+        GeneratorLink killed = run.generator();
+        assertThat(killed.lastSampleIndex(0)).isZero();
+        killed.publishSamples(List.of(sample(0, 6), sample(1, 6), sample(2, 6)));
 
         GeneratorLink restarted = run.generator();
-        restarted.publishSamples(List.of(sample(0, 3)));
-        restarted.publishSamples(List.of(sample(0, 2, 1)));
 
-        List<SyntheticSample> published = new ArrayList<>();
-        run.open(RunTail.samples(run.link, SETTINGS)).readToEnd(published::add);
-        assertThat(published).containsExactly(sample(0, 3), sample(1, 3), sample(0, 2, 1));
+        assertThat(restarted.lastSampleIndex(0)).isEqualTo(2);
+        assertThat(restarted.lastSampleIndex(1)).isZero();
     }
 
     @Test

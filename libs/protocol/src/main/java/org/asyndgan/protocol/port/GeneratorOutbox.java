@@ -28,4 +28,7 @@ public interface GeneratorOutbox {
 
     /** Publishes samples with at-least-once delivery and returns when they are stored. */
     void publishSamples(List<SyntheticSample> samples);
+
+    /** Returns the index of the sample that was stored last, or 0 if there is none or it is of another revision. */
+    int lastSampleIndex(int revision);
 }
