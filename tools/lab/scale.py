@@ -79,10 +79,11 @@ def train(launcher, data, runs, cores):
     start = last = time.monotonic()
     process = subprocess.Popen([launcher, "train", "--data", data, "--runs", runs, "--run", "scale", *FLAGS], text=True,
                                stdout=subprocess.PIPE, preexec_fn=lambda: os.sched_setaffinity(0, allowed))
-    silence = 0
+    silence, previous = 0, ""
     for line in process.stdout:
-        if "Still working" not in line:
-            silence, last = max(silence, time.monotonic() - last), time.monotonic()
+        news = re.sub(r"^\[[\d:]+]|, [\d:]+ left$", "", line).strip()
+        if news not in ("Still working", previous):  # A repeated status shows no progress.
+            silence, last, previous = max(silence, time.monotonic() - last), time.monotonic(), news
         if re.match(r"\[[\d:]+] \S", line):
             print(" ", line, end="", flush=True)
     _, status, usage = os.wait4(process.pid, 0)

@@ -156,6 +156,15 @@ class LocalRunIT {
     }
 
     @Test
+    void resumingAFinishedRunDeletesTheImagesThatAKillHasLeft() throws IOException {
+        Path cache = Files.createDirectories(first.state().resolve("image-cache/mercy.run-first"));
+
+        TinyTraining.succeed(resume());
+
+        assertThat(cache.getParent()).doesNotExist();
+    }
+
+    @Test
     void aRunThatHasFoundCopiesFailsAgainWhenItIsResumed() throws IOException {
         Files.createDirectory(first.copies());
         try {

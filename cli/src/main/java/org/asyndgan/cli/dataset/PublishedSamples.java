@@ -3,6 +3,7 @@ package org.asyndgan.cli.dataset;
 import java.nio.file.Path;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.Progress;
 import org.asyndgan.kafka.link.RunCatalog;
 import org.asyndgan.kafka.link.RunTail;
 import org.asyndgan.kafka.log.LinkSettings;
@@ -26,7 +27,10 @@ public final class PublishedSamples {
                 RunTail<SyntheticSample> samples = RunTail.samples(link, run)) {
             // Until the run is finished, a withdrawal can still replace a complete revision.
             if (catalog.isFinished(run.name())) {
-                samples.readToEnd(file::add);
+                samples.readToEnd(sample -> {
+                    file.add(sample);
+                    Progress.report("images read", file.gathered(), file.expected());
+                });
             }
             if (!file.isWhole()) {
                 throw new CodedException(

@@ -228,7 +228,7 @@ public record SyntheticFolder(Path path) {
 
     private static String identity(List<TrainingSample> samples, RunSettings run) {
         CRC32C checksum = checksum(run);
-        samples.forEach(sample -> checksum.update(SampleFile.encode(sample)));
+        Progress.forEach("images in the checksum", samples, sample -> checksum.update(SampleFile.encode(sample)));
         return identity(run, samples.size(), checksum);
     }
 
@@ -246,8 +246,9 @@ public record SyntheticFolder(Path path) {
     public void writeSamples(List<TrainingSample> samples, RunSettings run) throws IOException {
         CRC32C checksum = checksum(run);
         try (var out = new CheckedOutputStream(Files.newOutputStream(path.resolve(SAMPLES_FILE)), checksum)) {
-            for (TrainingSample sample : samples) {
-                out.write(SampleFile.encode(sample));
+            for (int i = 0; i < samples.size(); i++) {
+                out.write(SampleFile.encode(samples.get(i)));
+                Progress.report("images stored", i + 1, samples.size());
             }
         }
         Files.writeString(path.resolve(RUN_FILE), run.toJson());

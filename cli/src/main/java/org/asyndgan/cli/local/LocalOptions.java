@@ -28,6 +28,7 @@ import org.asyndgan.cli.plan.Scoring;
 import org.asyndgan.cli.progress.LogFile;
 import org.asyndgan.cli.progress.Screen;
 import org.asyndgan.cli.run.LocalRun;
+import org.asyndgan.discriminator.worker.DiscriminatorWorker;
 import org.asyndgan.imaging.dataset.Structures;
 import org.asyndgan.imaging.dataset.Warning;
 import org.asyndgan.imaging.inspect.DataProfile;
@@ -112,6 +113,8 @@ final class LocalOptions {
                 folder.dataChanges().ifPresent(screen::note);
             }
             if (Files.exists(folder.report())) {
+                // A kill can come between the report and this.
+                DiscriminatorWorker.discardCaches(folder.state());
                 screen.note("Run " + requested.name() + " is already finished. Report: " + folder.report());
                 if (Files.exists(folder.copies())) {
                     throw new CodedException(
@@ -124,10 +127,13 @@ final class LocalOptions {
             Engine.unusedGpu().ifPresent(screen::note);
             screen.stage("Reading the images in " + (resume ? folder.data() : data));
             LocalData images = resume ? LocalData.of(folder) : plan(planner, local, folder, screen);
-            prepare(images, folder, screen);
-            LogFile.at(folder.log("command"));
             Engine.useThreads(ComputeThreads.settle(
                     folder, threads, Threads.available(), images.sites().size(), screen::note));
+            if (!resume && !isDemo) {
+                screen.note(new RunCost(folder.run(), images.summary().profile()).describe());
+            }
+            prepare(images, folder, screen);
+            LogFile.at(folder.log("command"));
             return new LocalRun(folder, images, screen, line -> WorkerFlags.parse(WORKERS.get(line.get(0)), line))
                     .execute(isDemo);
         }
@@ -166,7 +172,6 @@ final class LocalOptions {
             cost.requireDisk(folder.path());
             if (!isDemo) {
                 screen.note(cost.describeDataset());
-                screen.note(cost.describe());
             }
             folder.keep(run, local);
             return data;

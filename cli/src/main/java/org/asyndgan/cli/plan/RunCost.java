@@ -35,7 +35,7 @@ public record RunCost(RunSettings run, DataProfile data) {
                 + (isCut ? ". That is the default limit" : "") + "; choose another size with --generator-samples";
     }
 
-    /** Measures this machine for a few seconds, and returns the cost in one line. */
+    /** Measures this machine for a few seconds, with the threads that the engine is set to, and returns the cost in one line. */
     public String describe() {
         return "On this machine the run takes " + WorkTime.describe(seconds()) + ", with about "
                 + gibibytes(memoryBytes()) + " of memory and " + gibibytes(diskBytes()) + " of disk space.";

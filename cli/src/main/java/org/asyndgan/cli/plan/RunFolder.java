@@ -121,6 +121,12 @@ public record RunFolder(Path path) {
     /** Opens the folder of an existing run, or fails with ADG-130. */
     public static RunFolder existing(Path runs, String name) {
         RunFolder folder = new RunFolder(runs.toAbsolutePath().normalize().resolve(name));
+        if (Files.exists(folder.path.resolve(MARKER)) && Files.notExists(folder.settings())) {
+            throw new CodedException(
+                    ErrorCode.NO_SUCH_RUN,
+                    "Run " + name + " has no settings, because it has not got beyond reading its images. If it was"
+                            + " stopped, repeat its first command, without --resume.");
+        }
         if (!Files.isRegularFile(folder.settings())) {
             throw new CodedException(
                     ErrorCode.NO_SUCH_RUN,

@@ -110,6 +110,7 @@ public final class LocalRun {
                 BooleanSupplier read = () -> recorder.add(events.poll());
                 prepare(read);
                 trainGenerator(read);
+                screen.stage("Writing the data set");
                 // The baselines read the samples, so they must stop first.
                 try (SampleFile samples = PublishedSamples.read(link, run, folder.path());
                         baselines) {

@@ -19,6 +19,14 @@ class RunFolderTest {
     private Path runs;
 
     @Test
+    void explainsHowToRepeatARunThatWasKilledBeforeItWasPlanned() {
+        RunFolder.create(runs, "first");
+
+        assertThatThrownBy(() -> RunFolder.existing(runs, "first")).hasMessageContaining("without --resume");
+        assertThat(RunFolder.create(runs, "first").path()).exists();
+    }
+
+    @Test
     void refusesTheNameOfAStartedRunAndExplainsHowToResume() {
         RunFolder.create(runs, "first").markBegun();
 

@@ -2,6 +2,7 @@ package org.asyndgan.discriminator.worker;
 
 import java.nio.file.Path;
 import org.asyndgan.base.CodedException;
+import org.asyndgan.base.FolderTree;
 import org.asyndgan.imaging.dataset.CaseCache;
 import org.asyndgan.runtime.Worker;
 import org.asyndgan.runtime.setting.Settings;
@@ -42,5 +43,10 @@ public final class DiscriminatorWorker {
     /** Returns one of a site's image caches in a state folder. A worker that serves only run R uses {@code run-R}. */
     public static CaseCache cache(Path state, String site, String purpose) {
         return SiteImages.cache(state, site + "." + purpose);
+    }
+
+    /** Deletes the real images of all caches in a state folder, as far as possible. */
+    public static void discardCaches(Path state) {
+        FolderTree.discard(SiteImages.caches(state));
     }
 }

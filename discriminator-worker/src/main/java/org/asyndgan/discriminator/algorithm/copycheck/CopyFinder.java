@@ -103,8 +103,12 @@ public final class CopyFinder {
         return (double) resembling / sampled.size();
     }
 
-    /** Returns the real image that a sample of the finished data set copies, if any. It has this finder's size. */
+    /** Returns the real image that a sample of the finished data set copies, if any. It has this finder's size. A blank one copies none. */
     Optional<CopyAlarm> datasetCopy(TrainingSample sample) {
+        FloatTensor image = sample.image();
+        if (IntStream.range(0, image.size()).allMatch(i -> image.at(i) == image.at(0))) {
+            return Optional.empty();
+        }
         return compare(sample, NO_MASK).stream()
                 .flatMap(finding -> finding.datasetCopy().stream())
                 .findFirst();
