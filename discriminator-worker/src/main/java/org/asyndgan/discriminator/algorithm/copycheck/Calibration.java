@@ -30,8 +30,8 @@ record Calibration(double copyThreshold, double resemblanceThreshold, double mat
     /** The normal quantile of a one-sided 99 % bound. */
     private static final double Z = 2.326;
 
-    /** Chosen on the end slices of brains. It has no effect once a sixth of an image has content. */
-    private static final double MAX_CHANCE_DEVIATIONS = 20;
+    /** Among 22,320 synthetic slices, end slices of brains reached 21.3. It has no effect once a quarter of an image has content. */
+    private static final double MAX_CHANCE_DEVIATIONS = 24;
 
     /** Calibrates on the correlations of one or more real images, each with its nearest one of another patient. */
     static Calibration of(int patients, double... nearest) {
@@ -66,7 +66,7 @@ record Calibration(double copyThreshold, double resemblanceThreshold, double mat
      */
     double datasetThreshold(int content) {
         double byChance = Math.tanh(MAX_CHANCE_DEVIATIONS / Math.sqrt(content));
-        return Math.min(CopyFinder.MAX_THRESHOLD, Math.max(copyThreshold, byChance));
+        return Math.max(copyThreshold, byChance);
     }
 
     /** The log-likelihood ratio of one patch, for a generator that matches at the rate √p against one that matches at p. */

@@ -26,7 +26,7 @@ import org.asyndgan.protocol.RunSettings;
 /** A site's real images at one size, with what unrelated patients reach at that size. Immutable. */
 public final class CopyFinder {
 
-    /** The correlation from which a whole image is a copy, whatever any calibration finds. */
+    /** The correlation from which a whole image is a copy, whatever any calibration finds. Only a nearly empty image of a data set needs more. */
     public static final double MAX_THRESHOLD = 0.9;
 
     private static final int MAX_CALIBRATION_IMAGES = 256;

@@ -305,6 +305,17 @@ class CopyCheckTest {
         assertThat(search.findCopy(endSlice(0)).map(CopyAlarm::image)).hasValue(0);
     }
 
+    /** These are the closest chance matches of a default run on 44 full-size brains. */
+    @Test
+    void theThresholdOfADataSetExceedsWhatEndSlicesOfBrainsReachByChance() {
+        var calibration = new Calibration(0.65, 0.5, 0.1);
+
+        assertThat(calibration.datasetThreshold(182)).isGreaterThan(0.918);
+        assertThat(calibration.datasetThreshold(231)).isGreaterThan(0.875);
+        assertThat(calibration.datasetThreshold(294)).isGreaterThan(0.846);
+        assertThat(calibration.datasetThreshold(64 * 64 / 4)).isEqualTo(0.65);
+    }
+
     @Test
     void findsACopyThatTheGeneratorHasStretchedToAnotherBody() {
         RunSettings pictures = RUN.with("image.size", 128);
