@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
 
-const { smooth, number, duration } = await import(`file://${process.env.SHARED}/format.js`);
+const { smooth, number, duration } = await import(`file://${process.env.SCRIPTS}/format.js`);
 
 test('smoothing has no bias at its beginning and leaves gaps', () => {
   assert.deepEqual(smooth([1, 1, null, 1], 0.9).map((v) => (v === null ? null : Number(v.toFixed(9)))), [1, 1, null, 1]);

@@ -52,9 +52,6 @@ public final class LocalData {
     /** The trial of new masks, the baselines, the copy check and the report share these. */
     private final Map<Preparation, SiteDataset> prepared = new HashMap<>();
 
-    /** The caches on disk, of this command and of the sites; empty if the cases are loaded into the heap. */
-    private final List<CaseCache> caches = new ArrayList<>();
-
     private LocalData(DatasetFolder folder, DatasetSummary summary, Inspection inspection) {
         this.folder = folder;
         this.summary = summary;
@@ -151,7 +148,7 @@ public final class LocalData {
 
     /**
      * Prepares the cases of all sites on disk, in the run's state folder, where their workers find them too. It skips those
-     * that an earlier start has prepared. Call {@link #discardImages} when the run has finished.
+     * that an earlier start has prepared. Call {@link DiscriminatorWorker#discardCaches} when the run has finished.
      *
      * @throws CodedException ADG-412 if the disk is too small, or the error of a file that does not fit the run
      */
@@ -159,19 +156,12 @@ public final class LocalData {
         for (SiteFolder site : folder.sites()) {
             CaseCache cache = DiscriminatorWorker.cache(of.state(), site.name(), "command-" + run.name());
             CaseCache ofWorker = DiscriminatorWorker.cache(of.state(), site.name(), "run-" + run.name());
-            caches.addAll(List.of(cache, ofWorker));
             SiteDataset images = InspectedSite.prepare(site, run.classTable(), run.dataset(), cache);
             prepared.put(new Preparation(site, run.classTable(), run.dataset()), images);
             if (images.trainSize() > 0) {
                 cache.shareWith(ofWorker);
             }
         }
-    }
-
-    /** Deletes the real images that {@link #prepare} has written. */
-    public synchronized void discardImages() {
-        prepared.clear();
-        caches.forEach(CaseCache::discard);
     }
 
     /** Returns a site's cases as its worker has them. Unless they were {@linkplain #prepare prepared}, they are read into the heap. */

@@ -21,13 +21,12 @@ import org.asyndgan.base.Progress;
 import org.asyndgan.base.TimeLeft;
 import org.asyndgan.imaging.dataset.WarningCode;
 import org.asyndgan.imaging.inspect.Inspection;
-import org.asyndgan.segmentation.evaluation.ExperimentObserver;
 
 /**
  * Prints a command's stages. A terminal shows one progress bar with the time left below the current stage; other output
  * gets a line after each of the stage's first three quarters, and at least one per minute. Thread-safe.
  */
-public final class Screen implements ExperimentObserver, AutoCloseable {
+public final class Screen implements AutoCloseable {
 
     private static final int PARTS = 4;
     private static final Duration MIN_LINE_INTERVAL = Duration.ofSeconds(5);
@@ -81,7 +80,7 @@ public final class Screen implements ExperimentObserver, AutoCloseable {
         return screen;
     }
 
-    @Override
+    /** Starts a stage, such as {@code U-Net on real-all}. */
     public synchronized void stage(String what) {
         loops.clear();
         status = "";
@@ -89,7 +88,7 @@ public final class Screen implements ExperimentObserver, AutoCloseable {
         line(what);
     }
 
-    @Override
+    /** Prints a result or remark within the stage. */
     public synchronized void note(String what) {
         line("  " + what);
     }
@@ -112,7 +111,12 @@ public final class Screen implements ExperimentObserver, AutoCloseable {
         inspection.warnings().forEach(warning -> note(warning.toString()));
     }
 
-    @Override
+    /**
+     * Shows progress within the stage; may be called at every step.
+     *
+     * @param unit the unit of work, such as {@code steps}
+     * @param details extra text, such as the losses; may be empty
+     */
     public synchronized void progress(String unit, long done, long total, String details) {
         Instant now = clock.instant();
         Loop loop = loops.computeIfAbsent(unit, first -> new Loop(done, total));

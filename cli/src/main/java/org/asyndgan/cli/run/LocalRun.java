@@ -23,6 +23,7 @@ import org.asyndgan.cli.plan.LocalData;
 import org.asyndgan.cli.plan.RunFolder;
 import org.asyndgan.cli.plan.Scoring;
 import org.asyndgan.cli.progress.Screen;
+import org.asyndgan.discriminator.worker.DiscriminatorWorker;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.kafka.link.RunCatalog;
@@ -124,7 +125,7 @@ public final class LocalRun {
         } catch (CancellationException e) {
             return STOPPED;
         }
-        data.discardImages();
+        DiscriminatorWorker.discardCaches(folder.state());
         screen.result(outcome.lines(isDemo));
         copies.requireNone();
         return 0;

@@ -77,10 +77,11 @@ class SitePageIT {
 
     @Test
     void smoothsAndFormatsNumbers() throws Exception {
-        Path shared = Path.of("../libs/runtime/src/main/resources/org/asyndgan/runtime/page")
+        Path scripts = Path.of("../discriminator-worker/src/main/resources/org/asyndgan/discriminator/page")
                 .toAbsolutePath()
                 .normalize();
-        Process tests = Browser.node(List.of("node", "--test", "parts.test.mjs"), Map.of("SHARED", shared.toString()));
+        Process tests =
+                Browser.node(List.of("node", "--test", "parts.test.mjs"), Map.of("SCRIPTS", scripts.toString()));
         String output = new String(tests.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
 
         assertThat(tests.waitFor()).as(output).isZero();

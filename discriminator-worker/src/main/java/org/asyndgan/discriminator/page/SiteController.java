@@ -29,8 +29,6 @@ import org.asyndgan.discriminator.approval.AuditEntry;
 import org.asyndgan.discriminator.approval.AuditEvent;
 import org.asyndgan.discriminator.approval.RunReview;
 import org.asyndgan.discriminator.approval.SiteDecisions;
-import org.asyndgan.runtime.page.PageFiles;
-import org.asyndgan.runtime.page.Series;
 import org.asyndgan.runtime.telemetry.WorkerHealth;
 
 /** Serves a site's page and its JSON API. The browser caches no data. */
@@ -39,19 +37,14 @@ import org.asyndgan.runtime.telemetry.WorkerHealth;
 @ExecuteOn(TaskExecutors.BLOCKING)
 record SiteController(SiteView view, SiteDecisions decisions, PageToken token, WorkerHealth health) {
 
-    private static final String PAGE = "index.html";
-
-    private static final PageFiles FILES = new PageFiles(
-            SiteController.class, "/org/asyndgan/discriminator/page/", Set.of(PAGE, "site.js", "audit.js"));
-
     @Get
     HttpResponse<byte[]> page() {
-        return FILES.of(PAGE);
+        return PageFiles.of(PageFiles.INDEX);
     }
 
     @Get("/page/{+name}")
     HttpResponse<byte[]> file(@PathVariable String name) {
-        return FILES.of(name);
+        return PageFiles.of(name);
     }
 
     /** Returns the site's status, without chart series and images. */

@@ -15,7 +15,6 @@ import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SyntheticBatch;
 import org.asyndgan.runtime.page.ClassColours;
 import org.asyndgan.runtime.page.Drawing;
-import org.asyndgan.runtime.page.Series;
 
 /**
  * The state of the current run for a site's page, in bounded memory.

@@ -261,8 +261,7 @@ final class DryRun {
                                 : " Its gradients are zero in the channels that it lacks, which reveals them: "
                                         + String.join(", ", images.dataset().missingChannels()) + "."),
                 denoiser(plan),
-                "For each batch of synthetic images it would then send a gradient, and occasionally an event. The"
-                        + " run has "
+                "For each batch of synthetic images it would then send a gradient. The run has "
                         + counted(run.steps(), "step") + ".",
                 properties.sendRealScores()
                         ? "It also sends the losses and scores of its real images (send-real-scores)."

@@ -1,5 +1,5 @@
 /**
- * Connection settings and errors shared by the three packages that implement the ports of {@code core} on Kafka.
+ * Connection settings and errors shared by the three packages that implement the ports of {@code protocol} on Kafka.
  *
  * <p>{@code codec} names the topics and converts values to bytes, {@code log} reads and writes topics, and {@code link}
  * implements the ports. A broker or registry failure throws a {@link org.asyndgan.kafka.TransportException}. An

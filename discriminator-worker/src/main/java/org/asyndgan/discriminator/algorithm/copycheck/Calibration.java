@@ -30,7 +30,7 @@ record Calibration(double copyThreshold, double resemblanceThreshold, double mat
     /** The normal quantile of a one-sided 99 % bound. */
     private static final double Z = 2.326;
 
-    /** Among 22,320 synthetic slices, end slices of brains reached 21.3. It has no effect once a quarter of an image has content. */
+    /** Nearly empty end slices of brains exceeded 20 by chance, among 22,320 synthetic ones. It has no effect once a quarter of an image has content. */
     private static final double MAX_CHANCE_DEVIATIONS = 24;
 
     /** Calibrates on the correlations of one or more real images, each with its nearest one of another patient. */

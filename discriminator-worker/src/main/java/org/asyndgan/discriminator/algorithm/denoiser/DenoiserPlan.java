@@ -61,7 +61,7 @@ public record DenoiserPlan(
         return Optional.empty();
     }
 
-    /** The length of the training, unless the memorisation check ends it earlier. Without patient ids, this reads all pictures. */
+    /** The length of the training. The guard may then go back to the weights of an earlier step. Without patient ids, this reads all pictures. */
     public long steps() {
         boolean isGrouped = groupsPictures() && obstacle().isEmpty();
         return guard.steps(

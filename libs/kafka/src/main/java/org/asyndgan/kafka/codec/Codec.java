@@ -5,7 +5,7 @@ import org.apache.avro.specific.SpecificRecord;
 /**
  * Converts the values of one topic.
  *
- * @param <T> the value in {@code core}
+ * @param <T> the value in {@code protocol}
  * @param <M> its Avro message
  */
 interface Codec<T, M extends SpecificRecord> {

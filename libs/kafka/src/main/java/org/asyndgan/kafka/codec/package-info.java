@@ -1,5 +1,5 @@
 /**
- * The topics of a federation, and how the values of {@code core} become the Avro messages of {@code schemas} and back.
+ * The topics of a federation, and how the values of {@code protocol} become the Avro messages of {@code schemas} and back.
  *
  * <p>{@link org.asyndgan.kafka.codec.Topics} is the entry point: each {@link org.asyndgan.kafka.codec.Topic}
  * carries its codec, and {@code SchemaRegistry} converts messages to bytes.

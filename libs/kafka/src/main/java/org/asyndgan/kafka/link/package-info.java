@@ -1,5 +1,5 @@
 /**
- * Kafka implementations of the ports of {@code core}, one link per worker, and the federation's run catalog.
+ * Kafka implementations of the ports of {@code protocol}, one link per worker, and the federation's run catalog.
  *
  * <p>Links are not thread-safe unless stated otherwise. Their constructors and methods throw {@link
  * org.asyndgan.kafka.TransportException} if the broker or registry is unreachable or rejects a request. The link is

@@ -72,7 +72,7 @@ public final class DenoisingNetwork implements AutoCloseable {
     }
 
     /** The weight of the squared error at a noise level, 1 / σ² + 6.25. */
-    public static float levelWeight(float sigma) {
+    private static float levelWeight(float sigma) {
         return 1 / (sigma * sigma) + MIN_LEVEL_WEIGHT;
     }
 

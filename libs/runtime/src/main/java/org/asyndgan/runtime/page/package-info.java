@@ -1,6 +1,2 @@
-/**
- * The parts that all web pages share: static files, PNG rendering, time series and security filters.
- *
- * <p>Each page has a controller in its own module. Shared styles and scripts are the resources of this package.
- */
+/** The security filters of every worker's HTTP server, and the PNG rendering that the site's page and the reports share. */
 package org.asyndgan.runtime.page;

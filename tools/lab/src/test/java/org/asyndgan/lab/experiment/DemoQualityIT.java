@@ -50,7 +50,7 @@ class DemoQualityIT {
 
         try (var gan = new InProcessTraining(run, images);
                 var uNet = new SegmentationTraining(run, List.of())) {
-            uNet.learnFrom(gan.finish(new RecordingObserver()));
+            uNet.learnFrom(gan.finish());
             while (!uNet.isFinished()) {
                 uNet.step();
             }

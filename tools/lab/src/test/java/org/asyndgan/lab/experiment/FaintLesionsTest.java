@@ -50,7 +50,7 @@ class FaintLesionsTest {
                 IntStream.range(0, 80).mapToObj(FaintLesionsTest::patient).toList();
 
         try (var training = new InProcessTraining(run, List.of(SiteDataset.of("mercy", run.dataset(), real)))) {
-            List<TrainingSample> synthetic = training.finish(new RecordingObserver());
+            List<TrainingSample> synthetic = training.finish();
 
             assertThat(contrast(synthetic, 3)).isGreaterThan(contrast(real, 3) / 2);
             // Denoisers that paint each class's mean into the image, as those of 0.5.0 did, leave a rim of 0.58.

@@ -1,6 +1,5 @@
 package org.asyndgan.lab.experiment;
 
-import java.util.ArrayList;
 import java.util.List;
 import org.asyndgan.cli.run.InProcessRun;
 import org.asyndgan.discriminator.algorithm.LocalSite;
@@ -10,8 +9,6 @@ import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.nn.network.Network;
 import org.asyndgan.protocol.RunSettings;
-import org.asyndgan.protocol.SyntheticSample;
-import org.asyndgan.segmentation.evaluation.ExperimentObserver;
 
 /**
  * Trains a GAN in one process, with the same generator and discriminator code as a run over Kafka.
@@ -25,7 +22,6 @@ public final class InProcessTraining implements AutoCloseable {
     private final List<LocalSite> sites;
     private final CentralGenerator central;
     private final InProcessRun loops;
-    private final List<String> warnings = new ArrayList<>();
 
     /** Creates an instance that trains the run's networks. */
     public InProcessTraining(RunSettings run, List<SiteDataset> data) {
@@ -42,7 +38,7 @@ public final class InProcessTraining implements AutoCloseable {
         this.sites = sites;
 
         this.central = CentralGenerator.of(run, generator);
-        this.loops = new InProcessRun(central, sites, new Recorder());
+        this.loops = new InProcessRun(central, sites, GeneratorObserver.NONE);
     }
 
     public void runTo(long step) {
@@ -50,20 +46,9 @@ public final class InProcessTraining implements AutoCloseable {
     }
 
     /** Trains to the last step and returns the synthetic samples, quantised to 8 bits. */
-    public List<TrainingSample> finish(ExperimentObserver observer) {
-        for (long step = central.version().step() + 1; step <= run.steps(); step++) {
-            runTo(step);
-            long draftSteps = run.draftSteps();
-            if (step <= draftSteps) {
-                observer.progress("draft steps", step, draftSteps, "");
-            } else {
-                observer.progress("steps", step - draftSteps, run.steps() - draftSteps, "");
-            }
-        }
-        observer.note("Generating the data set");
-        List<SyntheticSample> samples = loops.publishSamples();
-        warnings.stream().distinct().forEach(observer::note);
-        return samples.stream()
+    public List<TrainingSample> finish() {
+        runTo(run.steps());
+        return loops.publishSamples().stream()
                 .map(sample -> sample.toTrainingSample().inEightBits())
                 .toList();
     }
@@ -73,13 +58,5 @@ public final class InProcessTraining implements AutoCloseable {
         central.close();
         generator.close();
         sites.forEach(LocalSite::close);
-    }
-
-    private final class Recorder implements GeneratorObserver {
-
-        @Override
-        public void datasetWarning(String warning) {
-            warnings.add(warning);
-        }
     }
 }

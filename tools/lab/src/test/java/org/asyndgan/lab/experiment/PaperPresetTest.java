@@ -34,7 +34,7 @@ class PaperPresetTest {
                 .toList();
 
         try (var training = new InProcessTraining(RUN, sites)) {
-            List<Double> correlations = training.finish(new RecordingObserver()).stream()
+            List<Double> correlations = training.finish().stream()
                     .map(PaperPresetTest::correlationWithMask)
                     .sorted()
                     .toList();

@@ -75,12 +75,6 @@ export class Chart {
     });
   }
 
-  clear() {
-    this.plot?.destroy();
-    this.plot = undefined;
-    this.key = undefined;
-  }
-
   /** Marks NaN and infinite values with a cross at the bottom edge, in the colour of their series. */
   drawNotFinite(plot) {
     const { left, top, width, height } = plot.bbox;

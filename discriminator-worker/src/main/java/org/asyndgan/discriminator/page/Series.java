@@ -1,4 +1,4 @@
-package org.asyndgan.runtime.page;
+package org.asyndgan.discriminator.page;
 
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -13,7 +13,7 @@ import java.util.TreeMap;
  * the last bucket, the bucket width doubles. For values that are not finite as floats, only the step is recorded. Not
  * thread-safe.
  */
-public final class Series {
+final class Series {
 
     private static final int MAX_NOT_FINITE = 100;
 
@@ -24,13 +24,13 @@ public final class Series {
     private int used;
 
     /** Creates series of up to {@code buckets} points each; {@code buckets} must be even. */
-    public Series(int buckets) {
+    Series(int buckets) {
         this.buckets = buckets;
         this.times = new long[buckets];
     }
 
     /** Adds a value for a non-negative step, at a time in epoch milliseconds. */
-    public void put(String name, long step, long at, double value) {
+    void put(String name, long step, long at, double value) {
         while (step / width >= buckets) {
             halve();
         }
@@ -58,7 +58,7 @@ public final class Series {
     }
 
     /** Returns a copy of all series. */
-    public Table table() {
+    Table table() {
         List<Long> steps = new ArrayList<>(used);
         List<Long> at = new ArrayList<>(used);
         for (int i = 0; i < used; i++) {
@@ -71,7 +71,7 @@ public final class Series {
     }
 
     /** Returns the names in sorted order. */
-    public List<String> names() {
+    List<String> names() {
         return List.copyOf(byName.keySet());
     }
 

@@ -1,4 +1,4 @@
-package org.asyndgan.runtime.page;
+package org.asyndgan.discriminator.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package org.asyndgan.runtime.page;
+package org.asyndgan.discriminator.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -9,27 +9,27 @@ import org.junit.jupiter.api.Test;
 
 class PageFilesTest {
 
-    private final PageFiles files = new PageFiles(PageFilesTest.class, "/", Set.of("index.html"));
-
     @Test
     void serveOnlyListedFiles() {
-        for (String name : Set.of("application.yml", "../application.yml", "page.css/", "vendor/", "")) {
-            assertThat(files.of(name).code()).as(name).isEqualTo(404);
+        for (String name :
+                Set.of("PageFiles.class", "/application.yml", "../application.yml", "page.css/", "vendor/", "")) {
+            assertThat(PageFiles.of(name).code()).as(name).isEqualTo(404);
         }
     }
 
     @Test
     void areAllThere() {
-        for (String name : PageFiles.SHARED) {
-            assertThat(files.of(name).body()).as(name).isNotNull();
+        for (String name : PageFiles.NAMES) {
+            assertThat(PageFiles.of(name).body()).as(name).isNotNull();
         }
     }
 
     @Test
     void haveTheTypesThatBrowsersRequire() {
-        assertThat(files.of("page.css").header("Content-Type")).isEqualTo("text/css;charset=utf-8");
-        assertThat(files.of("icon.svg").header("Content-Type")).isEqualTo("image/svg+xml;charset=utf-8");
-        assertThat(files.of("charts.js").header("Content-Type")).matches("(text|application)/javascript;charset=utf-8");
+        assertThat(PageFiles.of("page.css").header("Content-Type")).isEqualTo("text/css;charset=utf-8");
+        assertThat(PageFiles.of("icon.svg").header("Content-Type")).isEqualTo("image/svg+xml;charset=utf-8");
+        assertThat(PageFiles.of("charts.js").header("Content-Type"))
+                .matches("(text|application)/javascript;charset=utf-8");
     }
 
     @Test
@@ -43,8 +43,6 @@ class PageFilesTest {
     private static String sha256(String name) throws Exception {
         return HexFormat.of()
                 .formatHex(MessageDigest.getInstance("SHA-256")
-                        .digest(new PageFiles(PageFiles.class, "", Set.of())
-                                .of(name)
-                                .body()));
+                        .digest(PageFiles.of(name).body()));
     }
 }
