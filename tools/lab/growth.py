@@ -3,8 +3,9 @@
     python tools/lab/growth.py SITE FOLDER OUT.png
 
 SITE is an nnU-Net data set with test cases. For each size, the script trains a run on the site's first patients, and then three
-U-Nets each on their real images and on the synthetic ones. All are tested on the same patients. It resumes from what FOLDER
-holds, takes a few hours, and needs Matplotlib.
+U-Nets each on their real images and on the synthetic ones. All are tested on the same patients. If the site's style check stops a
+run, the script repeats it without that check, and marks the result. It resumes from what FOLDER holds, takes a few hours,
+and needs Matplotlib.
 """
 import argparse
 import json
@@ -31,20 +32,39 @@ def link_subset(site, patients, target):
     (target / "dataset.json").write_text(json.dumps({**description, "numTraining": len(names)}))
 
 
+def has_no_denoiser(run):
+    log = run / "logs" / "generator.log"
+    return log.exists() and "ADG-313" in log.read_text()
+
+
+def train(data, run, *flags):
+    """Trains or resumes a run, and returns whether it has finished. It has not if the site's denoiser fails its checks."""
+    if not (run / "report.html").exists() and not has_no_denoiser(run):
+        resume = ["--resume"] if (run / "run.json").exists() else []
+        process = subprocess.run([LAUNCHER, "train", "--data", data, "--runs", run.parent, "--run", run.name,
+                                  "--segmentation-rounds", "0", "--no-baselines", *flags, *resume])
+        if not has_no_denoiser(run):
+            process.check_returncode()
+    return not has_no_denoiser(run)
+
+
 def scores(site, patients, folder):
     """Returns the test Dice of each seed, for the real and for the synthetic images."""
-    name = f"patients-{patients}"
-    table = folder / f"{name}.txt"
+    run = folder / f"patients-{patients}"
+    data = folder / "data" / run.name
+    link_subset(site, patients, data / "site")
+    if not train(data, run):
+        run = folder / f"unchecked-{patients}"
+        train(data, run, "--draft-unchecked")
+    table = run.with_suffix(".txt")
     if not table.exists():
-        link_subset(site, patients, folder / "data" / name / "site")
-        run = ["--runs", folder, "--run", name]
-        resume = ["--resume"] if (folder / name / "run.json").exists() else []
-        subprocess.run([LAUNCHER, "train", "--data", folder / "data" / name, *run, "--segmentation-rounds", "0", "--no-baselines", *resume], check=True)
-        table.write_text(subprocess.check_output([LAUNCHER, "quality", *run, "--stages", "REAL,REFINER", "--seeds", "3"], text=True))
+        print(f"Training six U-Nets for {patients} patients, which can take as long as the run did.", flush=True)
+        table.write_text(subprocess.check_output(
+            [LAUNCHER, "quality", "--runs", folder, "--run", run.name, "--stages", "REAL,REFINER", "--seeds", "3"], text=True))
     return [[float(dice) for dice in re.findall(rf"\| {stage} +\| \d+ +\| ([\d.]+)", table.read_text())] for stage in ("REAL", "REFINER")]
 
 
-def plot(results, out):
+def plot(results, stopped, out):
     figure, (left, right) = pyplot.subplots(1, 2, figsize=(9, 3), layout="constrained")
     sizes = list(results)
     ratios = [[dice / mean(real) for dice in synthetic] for real, synthetic in results.values()]
@@ -56,11 +76,13 @@ def plot(results, out):
         axes.plot(sizes, seeds, ".", color=colour)
     for axes, title in (left, "synthetic Dice / real Dice"), (right, "Dice on the test patients"):
         axes.set(xscale="log", xlabel="training patients at the site", ylabel=title, ylim=(0, None))
-        axes.set_xticks(sizes, sizes)
+        axes.set_xticks(sizes, [f"{size}*" if size in stopped else size for size in sizes])
         axes.minorticks_off()
         axes.grid(alpha=0.3)
     left.set_ylim(0, 1.05)
     right.legend(frameon=False)
+    if stopped:
+        figure.supxlabel("* The default run stops, because these images fail the site's style check.", fontsize="medium")
     figure.savefig(out, dpi=100)
 
 
@@ -71,9 +93,11 @@ def main():
     parser.add_argument("--patients", type=int, nargs="+", default=[12, 24, 48, 89])
     options = parser.parse_args()
     results = {patients: scores(options.site, patients, options.folder) for patients in options.patients}
+    stopped = [patients for patients in results if has_no_denoiser(options.folder / f"patients-{patients}")]
     for patients, (real, synthetic) in results.items():
-        print(f"{patients} patients: real {mean(real):.3f}, synthetic {mean(synthetic):.3f}, ratio {mean(synthetic) / mean(real):.2f}")
-    plot(results, options.out)
+        print(f"{patients} patients: real {mean(real):.3f}, synthetic {mean(synthetic):.3f}, ratio {mean(synthetic) / mean(real):.2f}"
+              + (", with --draft-unchecked" if patients in stopped else ""))
+    plot(results, stopped, options.out)
 
 
 if __name__ == "__main__":

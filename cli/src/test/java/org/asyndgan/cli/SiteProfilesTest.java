@@ -69,7 +69,8 @@ class SiteProfilesTest {
                         "class 1 6 patients 6 patients",
                         "size, width 100, 100 mm 100, 100 mm",
                         "from left, top 69, 50 % 69, 50 %",
-                        "to 1 0.26 0.26")
+                        "to 1 0.26 0.26",
+                        "What to expect from 6 training patients per site")
                 .doesNotContain("differs");
     }
 

@@ -16,6 +16,7 @@ import org.asyndgan.cli.centre.PlanCommand;
 import org.asyndgan.cli.option.LabelOptions;
 import org.asyndgan.cli.option.MainOptions;
 import org.asyndgan.cli.option.RunFlags;
+import org.asyndgan.cli.plan.Expectation;
 import org.asyndgan.cli.plan.MaskRehearsal;
 import org.asyndgan.cli.plan.Preset;
 import org.asyndgan.cli.plan.RunPlanner;
@@ -111,6 +112,9 @@ public final class InspectCommand implements Callable<Integer> {
         if (profile == null && run.draftSteps() > 0 && RunPlanner.denoisers(run, summary.profile()) == 0) {
             out.println(
                     "No site here has enough training patients for a denoiser, so a run on this data alone needs --preset paper.");
+        }
+        if (RunPlanner.denoisers(run, summary.profile()) > 0) {
+            out.println(Expectation.describe(summary.profile()));
         }
         if (!run.generator().realMasks() && summary.cases(Split.TRAIN) > 0) {
             MaskRehearsal.inspect(folder.trainingSites(), summary, run, trainArguments(serious), out);
