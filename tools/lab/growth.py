@@ -92,6 +92,12 @@ def main():
         parser.add_argument(name, type=Path)
     parser.add_argument("--patients", type=int, nargs="+", default=[12, 24, 48, 89])
     options = parser.parse_args()
+    missing = [name for name in ("dataset.json", "labelsTr", "labelsTs") if not (options.site / name).exists()]
+    if missing:
+        parser.error(f"{options.site} has no {missing[0]}. Name the folder of one nnU-Net data set with test cases.")
+    available = len(list((options.site / "labelsTr").iterdir()))
+    if not 0 < min(options.patients) <= max(options.patients) <= available:
+        parser.error(f"{options.site} has {available} training cases. Give --patients from 1 to {available}.")
     results = {patients: scores(options.site, patients, options.folder) for patients in options.patients}
     stopped = [patients for patients in results if has_no_denoiser(options.folder / f"patients-{patients}")]
     for patients, (real, synthetic) in results.items():
