@@ -14,11 +14,12 @@ import org.asyndgan.segmentation.evaluation.TextTable;
 record RecordedResult(String run, String folder, List<String> flags, double ofSyntheticImages, double ofFinalModel) {
 
     static final List<RecordedResult> ALL = List.of(
-            new RecordedResult("demo", "", List.of(), 0.864, 0.883),
-            new RecordedResult("hippocampus", "hippocampus_mr", List.of("--seed=2"), 0.821, 0.844),
-            new RecordedResult("heart", "heart_mr", List.of(), 0.837, 0.880),
+            new RecordedResult("demo", "", List.of(), 0.852, 0.876),
+            new RecordedResult("hippocampus", "hippocampus_mr", List.of("--seed=2"), 0.814, 0.845),
+            new RecordedResult("heart", "heart_mr", List.of(), 0.840, 0.886),
             new RecordedResult("glioma", "brain_lgg", List.of("--label-map=128=0"), 0.740, 0.813),
-            new RecordedResult("brats", "brats2018_4ch", List.of(), 0.585, 0.677));
+            new RecordedResult("brats", "brats2018_4ch", List.of(), 0.619, 0.670),
+            new RecordedResult("bladders", "bladders", List.of(), 0.315, 0.405));
 
     /** Async runs differ from each other, so a smaller loss may be chance. */
     private static final double TOLERANCE = 0.03;

@@ -25,9 +25,9 @@ class RecordedResultTest {
     @Test
     void recordsTheScoresOfEveryRowInTheReadme() throws IOException {
         List<Tuple> published = Files.readAllLines(Path.of("../../README.md")).stream()
-                .filter(line -> line.matches("\\|[^|]+(\\| 0\\.\\d+ ){6}\\|"))
+                .filter(line -> line.matches("(\\|[^|]+){2}(\\| 0\\.\\d+ ){6}\\|"))
                 .map(line -> line.split("\\|", -1))
-                .map(cells -> tuple(Double.valueOf(cells[4]), Double.valueOf(cells[5])))
+                .map(cells -> tuple(Double.valueOf(cells[5]), Double.valueOf(cells[6])))
                 .toList();
 
         assertThat(RecordedResult.ALL)
