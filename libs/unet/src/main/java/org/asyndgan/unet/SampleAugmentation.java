@@ -19,7 +19,8 @@ import org.asyndgan.nn.device.SampleTransforms;
  *
  * <p>The kinds, probabilities and order follow nnU-Net (Isensee et al. 2021). A shift is added, because whole images,
  * unlike nnU-Net's patches, are not randomly cropped. Geometric transforms form one {@link Warp} of image and labels;
- * the others leave the labels unchanged. Brightness, contrast and gamma vary in each channel on its own.
+ * the others leave the labels unchanged. Brightness, contrast and gamma vary in each channel on its own, but
+ * alike in the colours of a picture, whose hue tells the tissues apart.
  *
  * @param changes the transforms by kind; absent kinds are never applied
  */
@@ -169,26 +170,30 @@ public record SampleAugmentation(Map<Kind, Change> changes) {
                                 .collect(Collectors.joining(","));
     }
 
-    /** Augments a sample whose image is in [−1, 1]. Noise may push values outside that range. */
-    public TrainingSample of(TrainingSample sample, SplittableRandom random) {
+    /**
+     * Augments a sample whose image is in [−1, 1]. Noise may push values outside that range.
+     *
+     * @param isRgb whether the channels are the colours of a picture
+     */
+    public TrainingSample of(TrainingSample sample, boolean isRgb, SplittableRandom random) {
         if (changes.isEmpty()) {
             return sample;
         }
         var transforms = new HostTransforms(sample);
-        apply(transforms, sample.image().shape(), random);
+        apply(transforms, sample.image().shape(), isRgb, random);
         return transforms.result();
     }
 
     /** Returns a sample that the engine's device will augment. It is for one pass, which consumes {@code random}. */
-    DeviceSample forDevice(TrainingSample sample, SplittableRandom random) {
+    DeviceSample forDevice(TrainingSample sample, boolean isRgb, SplittableRandom random) {
         return new DeviceSample(
                 sample.image(),
                 sample.knownLabels(),
                 sample.labels().classes(),
-                device -> apply(device, sample.image().shape(), random));
+                device -> apply(device, sample.image().shape(), isRgb, random));
     }
 
-    private void apply(SampleTransforms sample, int[] shape, SplittableRandom random) {
+    private void apply(SampleTransforms sample, int[] shape, boolean isRgb, SplittableRandom random) {
         int channels = shape[0];
         int height = shape[1];
         int width = shape[2];
@@ -200,10 +205,10 @@ public record SampleAugmentation(Map<Kind, Change> changes) {
             sample.blur(gaussianKernel(magnitude(Kind.BLUR) * random.nextDouble()));
         }
         if (isApplied(Kind.BRIGHTNESS, random)) {
-            sample.changeBrightness(perChannel(channels, () -> uniform(Kind.BRIGHTNESS, random)));
+            sample.changeBrightness(factors(channels, isRgb, () -> uniform(Kind.BRIGHTNESS, random)));
         }
         if (isApplied(Kind.CONTRAST, random)) {
-            sample.changeContrast(perChannel(channels, () -> uniform(Kind.CONTRAST, random)));
+            sample.changeContrast(factors(channels, isRgb, () -> uniform(Kind.CONTRAST, random)));
         }
         if (isApplied(Kind.LOW_RESOLUTION, random)) {
             double factor = 1 + (magnitude(Kind.LOW_RESOLUTION) - 1) * random.nextDouble();
@@ -211,7 +216,7 @@ public record SampleAugmentation(Map<Kind, Change> changes) {
                     Math.max(1, (int) Math.round(height / factor)), Math.max(1, (int) Math.round(width / factor)));
         }
         if (isApplied(Kind.GAMMA, random)) {
-            sample.correctGamma(perChannel(channels, () -> magnitude(Kind.GAMMA) * random.nextGaussian()));
+            sample.correctGamma(factors(channels, isRgb, () -> magnitude(Kind.GAMMA) * random.nextGaussian()));
         }
         int dropped = isApplied(Kind.DROP_CHANNEL, random) ? (int) magnitude(Kind.DROP_CHANNEL) : 0;
         for (int i = 0; i < Math.min(dropped, channels - 1); i++) {
@@ -219,8 +224,12 @@ public record SampleAugmentation(Map<Kind, Change> changes) {
         }
     }
 
-    private static double[] perChannel(int channels, DoubleSupplier logarithm) {
-        return DoubleStream.generate(logarithm).limit(channels).map(Math::exp).toArray();
+    private static double[] factors(int channels, boolean isShared, DoubleSupplier logarithm) {
+        double first = logarithm.getAsDouble();
+        return DoubleStream.iterate(first, previous -> isShared ? previous : logarithm.getAsDouble())
+                .limit(channels)
+                .map(Math::exp)
+                .toArray();
     }
 
     static double[] gaussianKernel(double deviation) {

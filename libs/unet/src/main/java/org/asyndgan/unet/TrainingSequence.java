@@ -80,14 +80,15 @@ final class TrainingSequence {
 
     TrainingSample augmented(long position) {
         SplittableRandom random = seed.at("augment").at(position).random();
-        return augmentation.of(patch(position, random), random);
+        return augmentation.of(patch(position, random), run.isRgb(), random);
     }
 
     DevicePatch forDevice(long position) {
         SplittableRandom random = seed.at("augment").at(position).random();
         TrainingSample patch = patch(position, random);
         return new DevicePatch(
-                augmentation.forDevice(patch, random), patch.unlabelled().hosts());
+                augmentation.forDevice(patch, run.isRgb(), random),
+                patch.unlabelled().hosts());
     }
 
     private TrainingSample patch(long position, SplittableRandom random) {

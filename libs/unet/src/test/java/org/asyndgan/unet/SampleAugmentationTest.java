@@ -36,7 +36,7 @@ class SampleAugmentationTest {
         int changed = 0;
         int times = 400;
         for (int seed = 0; seed < times; seed++) {
-            TrainingSample shown = augmentation.of(example, new SplittableRandom(seed));
+            TrainingSample shown = augmentation.of(example, /* isRgb= */ false, new SplittableRandom(seed));
             changed += shown.image().equals(example.image()) ? 0 : 1;
             if (!OF_SHAPE.contains(kind)) {
                 assertThat(shown.labels()).isEqualTo(example.labels());
@@ -54,7 +54,7 @@ class SampleAugmentationTest {
         Change usual = SampleAugmentation.STRONG.changes().get(kind);
         var augmentation = new SampleAugmentation(Map.of(kind, new Change(usual.magnitude(), 1)));
         for (int seed = 0; seed < 50; seed++) {
-            TrainingSample shown = augmentation.of(example(), new SplittableRandom(seed));
+            TrainingSample shown = augmentation.of(example(), /* isRgb= */ false, new SplittableRandom(seed));
             int agree = 0;
             for (int p = 0; p < SIDE * SIDE; p++) {
                 agree += (shown.image().at(p) > 0 ? 1 : 0) == shown.labels().at(p) ? 1 : 0;
@@ -68,13 +68,14 @@ class SampleAugmentationTest {
     void isDeterministicForASeed() {
         TrainingSample example = example();
 
-        TrainingSample first = SampleAugmentation.STRONG.of(example, new SplittableRandom(5));
+        TrainingSample first = SampleAugmentation.STRONG.of(example, /* isRgb= */ false, new SplittableRandom(5));
 
-        assertThat(SampleAugmentation.STRONG.of(example, new SplittableRandom(5)))
+        assertThat(SampleAugmentation.STRONG.of(example, /* isRgb= */ false, new SplittableRandom(5)))
                 .isEqualTo(first);
-        assertThat(SampleAugmentation.STRONG.of(example, new SplittableRandom(6)))
+        assertThat(SampleAugmentation.STRONG.of(example, /* isRgb= */ false, new SplittableRandom(6)))
                 .isNotEqualTo(first);
-        assertThat(SampleAugmentation.NONE.of(example, new SplittableRandom(5))).isSameAs(example);
+        assertThat(SampleAugmentation.NONE.of(example, /* isRgb= */ false, new SplittableRandom(5)))
+                .isSameAs(example);
     }
 
     @Test
@@ -103,7 +104,7 @@ class SampleAugmentationTest {
                 FloatTensor.generate(i -> i % 4 / 4.0 - 0.5, 2, 2, 2), LabelMap.generate(2, 2, 2, p -> 0));
 
         FloatTensor image = SampleAugmentation.parse(kind + "=0.4@1")
-                .of(sample, new SplittableRandom(1))
+                .of(sample, /* isRgb= */ false, new SplittableRandom(1))
                 .image();
 
         assertThat(image.row(0)).isNotEqualTo(image.row(1));
@@ -189,7 +190,7 @@ class SampleAugmentationTest {
         long max = 0;
 
         for (int i = 0; i < 50; i++) {
-            TrainingSample changed = augmentation.of(sample, random);
+            TrainingSample changed = augmentation.of(sample, /* isRgb= */ false, random);
             FloatTensor image = changed.image();
             assertThat(changed.labels()).isEqualTo(sample.labels());
             for (int c = 0; c < channels; c++) {
@@ -203,6 +204,31 @@ class SampleAugmentationTest {
         }
 
         assertThat(max).isEqualTo(mostDropped);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "brightness, true",
+        "contrast, true",
+        "gamma, true",
+        "brightness, false",
+        "contrast, false",
+        "gamma, false"
+    })
+    void keepsAGreyPictureGreyButVariesEachChannelOfAScan(String kind, boolean isRgb) {
+        float[] ramps = new float[3 * SIDE * SIDE];
+        for (int i = 0; i < ramps.length; i++) {
+            ramps[i] = (float) (i % SIDE) / SIDE - 0.5f;
+        }
+        var sample = new TrainingSample(
+                FloatTensor.adopt(ramps, 3, SIDE, SIDE), example().labels());
+
+        FloatTensor image = SampleAugmentation.parse(kind + "=0.5@1")
+                .of(sample, isRgb, new SplittableRandom(1))
+                .image();
+
+        assertThat(image).isNotEqualTo(sample.image());
+        assertThat(IntStream.range(0, 3).mapToObj(image::row).distinct()).hasSize(isRgb ? 1 : 3);
     }
 
     @Test

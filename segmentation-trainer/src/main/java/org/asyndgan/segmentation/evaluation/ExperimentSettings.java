@@ -23,7 +23,7 @@ import org.asyndgan.protocol.RunSettings;
 public record ExperimentSettings(RunSettings run, DatasetFolder data, DatasetSummary summary) {
 
     /** Must be raised whenever the code trains U-Nets differently, so that cached scores are not mixed with new ones. */
-    private static final int U_NET_METHOD = 7;
+    private static final int U_NET_METHOD = 8;
 
     /** Fails with ADG-208 if there are none. */
     public void requireTrainingCases() {
