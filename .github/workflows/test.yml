@@ -41,7 +41,7 @@ jobs:
       - uses: actions/checkout@v4
       - uses: actions/setup-java@v4
         with: {distribution: temurin, java-version: 17, cache: maven}
-      - run: sudo /usr/bin/python3 -m pip install --break-system-packages --ignore-installed torch nibabel
+      - run: sudo /usr/bin/python3 -m pip install --break-system-packages --ignore-installed torch nibabel pillow
       - run: .ci/release archives tests
       - uses: actions/upload-artifact@v4
         with: {name: archives, path: cli/target/asyndgan-*.tar.gz*}

@@ -135,6 +135,21 @@ public record RunSettings(
         return DEFAULT.with(valuesIn(json));
     }
 
+    /**
+     * Parses what {@link #toJson} wrote at another party or time. A missing setting must not take its default here: the
+     * writer did not know it, and so may convert images differently.
+     *
+     * @throws IllegalArgumentException if a setting is missing, or as {@link #fromJson} does
+     */
+    public static RunSettings fromCompleteJson(String json) {
+        Map<String, Object> values = valuesIn(json);
+        RunSettings run = DEFAULT.with(values);
+        for (String path : run.values().keySet()) {
+            require(values.containsKey(path), "The run lacks the setting '" + path + "', so another version wrote it");
+        }
+        return run;
+    }
+
     /** Returns the unvalidated settings in a JSON object, by path. */
     public static Map<String, Object> valuesIn(String json) {
         return RunJson.parse(json);

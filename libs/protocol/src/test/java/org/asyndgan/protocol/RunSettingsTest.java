@@ -24,6 +24,16 @@ class RunSettingsTest {
                 .isNotEqualTo(DEFAULT.toJson());
     }
 
+    @Test
+    void refusesAWrittenRunThatLacksASettingOfThisVersion() {
+        String older = DEFAULT.toJson().replace("\"length\" : 0.0,", "");
+
+        assertThat(RunSettings.fromCompleteJson(DEFAULT.toJson())).isEqualTo(DEFAULT);
+        assertThatThrownBy(() -> RunSettings.fromCompleteJson(older))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContainingAll("image.length", "another version");
+    }
+
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',

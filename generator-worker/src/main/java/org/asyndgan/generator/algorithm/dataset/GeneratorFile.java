@@ -73,7 +73,7 @@ public record GeneratorFile(
             if (examples.isEmpty()) {
                 throw new IOException("it is incomplete");
             }
-            RunSettings run = RunSettings.fromJson(contents.run());
+            RunSettings run = RunSettings.fromCompleteJson(contents.run());
             // The upscaler comes from this build, and not from the file.
             if (!run.hasBuiltInWeights()) {
                 throw new CodedException(

@@ -13,7 +13,7 @@ record RunCodec() implements Codec<RunStatus, RunMessage> {
 
     @Override
     public RunStatus decode(RunMessage message) {
-        return new RunStatus(RunSettings.fromJson(message.getSettings()), message.getFinished());
+        return new RunStatus(RunSettings.fromCompleteJson(message.getSettings()), message.getFinished());
     }
 
     @Override
