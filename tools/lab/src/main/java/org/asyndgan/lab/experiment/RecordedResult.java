@@ -14,7 +14,7 @@ import org.asyndgan.segmentation.evaluation.TextTable;
 record RecordedResult(String run, String folder, List<String> flags, double ofSyntheticImages, double ofFinalModel) {
 
     static final List<RecordedResult> ALL = List.of(
-            new RecordedResult("demo", "", List.of(), 0.852, 0.876),
+            new RecordedResult("demo", "", List.of(), 0.856, 0.881),
             new RecordedResult("hippocampus", "hippocampus_mr", List.of("--seed=2"), 0.814, 0.845),
             new RecordedResult("heart", "heart_mr", List.of(), 0.840, 0.886),
             new RecordedResult("glioma", "brain_lgg", List.of("--label-map=128=0"), 0.740, 0.813),
