@@ -17,7 +17,7 @@ record RecordedResult(String run, String folder, List<String> flags, double ofSy
             new RecordedResult("demo", "", List.of(), 0.856, 0.881),
             new RecordedResult("hippocampus", "hippocampus_mr", List.of("--seed=2"), 0.814, 0.845),
             new RecordedResult("heart", "heart_mr", List.of(), 0.840, 0.886),
-            new RecordedResult("glioma", "brain_lgg", List.of("--label-map=128=0"), 0.740, 0.813),
+            new RecordedResult("glioma", "brain_lgg", List.of("--label-map=128=0"), 0.768, 0.828),
             new RecordedResult("brats", "brats2018_4ch", List.of(), 0.619, 0.670),
             new RecordedResult("bladders", "bladders", List.of(), 0.315, 0.405));
 
