@@ -1,5 +1,6 @@
 package org.asyndgan.nn.torch;
 
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.FloatBuffer;
 import java.util.Arrays;
@@ -69,6 +70,7 @@ final class Libtorch {
         // Tensors are freed explicitly; by default JavaCPP would limit native memory by the heap size.
         System.getProperties().putIfAbsent("org.bytedeco.javacpp.maxPhysicalBytes", "0");
         try {
+            BundledLibraries.load();
             if (device.equals(CUDA)) {
                 requireGpu();
             }
@@ -85,6 +87,12 @@ final class Libtorch {
                 ConvolutionCheck.configure(context);
             }
             return new Libtorch(device, type);
+        } catch (IOException e) {
+            throw new CodedException(
+                    ErrorCode.NATIVE_LIBRARY_NOT_LOADED,
+                    "libtorch cannot be unpacked: " + e.getMessage()
+                            + ". JavaCPP's cache (by default ~/.javacpp) must be writable and have free space.",
+                    e);
         } catch (LinkageError e) {
             throw new CodedException(
                     ErrorCode.NATIVE_LIBRARY_NOT_LOADED,
