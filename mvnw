@@ -152,8 +152,8 @@ compile_extension() {
   if [ ! -f "$extension/compiled" ] || [ -n "$(find "$sources" -newer "$extension/compiled")" ]; then
     mkdir -p "$extension"
     find "$sources" -name '*.java' -exec "${JAVA_HOME:+$JAVA_HOME/bin/}javac" -J-XX:TieredStopAtLevel=1 \
-      --release 17 -proc:none -cp "$MAVEN_HOME/lib/*" -d "$extension" {} + ||
-      die "The build needs the compiler of a JDK 17 or later, and a JRE has none. Install a JDK, or set JAVA_HOME to one."
+      --release 25 -proc:none -cp "$MAVEN_HOME/lib/*" -d "$extension" {} + ||
+      die "The build needs the compiler of a JDK 25 or later. Install a JDK, or set JAVA_HOME to one."
     cp -R "$sources/META-INF" "$extension"
     touch "$extension/compiled"
   fi

@@ -38,7 +38,7 @@
 
   <profiles>
     <!-- ./mvnw -Pdist package builds target/asyndgan-VERSION.tar.gz for the current platform (nd4j.platform).
-         It needs only Java 17. -->
+         It needs only Java 25. -->
     <profile>
       <id>dist</id>
       <build>
@@ -71,7 +71,6 @@
                   <includeScope>runtime</includeScope>
                   <outputDirectory>${dist.folder}/lib</outputDirectory>
                   <overWriteReleases>true</overWriteReleases>
-                  <silent>true</silent>
                 </configuration>
               </execution>
               <execution>

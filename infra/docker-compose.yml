@@ -71,7 +71,7 @@ x-site: &site-settings
 
 services:
   kafka:
-    image: ${KAFKA_IMAGE:-apache/kafka:4.3.2}
+    image: ${KAFKA_IMAGE:-apache/kafka:4.4.0}
     <<: *security
     restart: on-failure
     mem_limit: 2g

@@ -25,7 +25,6 @@ import javax.net.ssl.SSLException;
 import org.apache.http.ConnectionClosedException;
 import org.apache.http.MalformedChunkCodingException;
 import org.apache.http.NoHttpResponseException;
-import org.apache.http.client.HttpResponseException;
 import org.eclipse.aether.RepositorySystemSession;
 import org.eclipse.aether.repository.RemoteRepository;
 import org.eclipse.aether.spi.connector.transport.GetTask;
@@ -34,6 +33,7 @@ import org.eclipse.aether.spi.connector.transport.PutTask;
 import org.eclipse.aether.spi.connector.transport.TransportListener;
 import org.eclipse.aether.spi.connector.transport.Transporter;
 import org.eclipse.aether.spi.connector.transport.TransporterFactory;
+import org.eclipse.aether.spi.connector.transport.http.HttpTransporterException;
 import org.eclipse.aether.transfer.NoTransporterException;
 import org.eclipse.aether.transfer.TransferCancelledException;
 import org.slf4j.Logger;
@@ -42,7 +42,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Makes Maven resume a download after a dropped connection or an interrupted build, and report its progress.
  *
- * <p>Maven 3.9 discards a partial download and fails (MRESOLVER-282), and some of our files have over 100 MB. Its HTTP
+ * <p>Maven discards a partial download and fails (MRESOLVER-282), and some of our files have over 100 MB. Its HTTP
  * transport can still resume, so this class only keeps the received bytes and calls it again. Mirrors, proxies,
  * credentials and checksums remain Maven's.
  */
@@ -65,7 +65,7 @@ public final class ResumingDownloads implements TransporterFactory {
     private final Map<String, Instant> lastProgress = new ConcurrentHashMap<>();
 
     @Inject
-    public ResumingDownloads(@Named("http") TransporterFactory http) {
+    public ResumingDownloads(@Named("apache") TransporterFactory http) {
         this.http = http;
     }
 
@@ -109,11 +109,11 @@ public final class ResumingDownloads implements TransporterFactory {
     private void download(Transporter transport, GetTask task, String repository) throws Exception {
         String name = Path.of(task.getLocation().getPath()).getFileName().toString();
         // Metadata can change on the server, so its parts may not fit together.
-        if (task.getDataFile() == null || name.startsWith("maven-metadata")) {
+        if (task.getDataPath() == null || name.startsWith("maven-metadata")) {
             transport.get(task);
             return;
         }
-        Path file = task.getDataFile().toPath().resolveSibling(name + ".partial");
+        Path file = task.getDataPath().resolveSibling(name + ".partial");
         try (FileChannel partial = FileChannel.open(file, CREATE, READ, WRITE)) {
             // Waits for any other build that is downloading the same file.
             partial.lock();
@@ -126,7 +126,7 @@ public final class ResumingDownloads implements TransporterFactory {
         }
     }
 
-    private static boolean isRetriable(IOException e) {
+    private static boolean isRetriable(Exception e) {
         return e instanceof SocketException
                 || e instanceof InterruptedIOException
                 || e instanceof UnknownHostException
@@ -134,7 +134,7 @@ public final class ResumingDownloads implements TransporterFactory {
                 || e instanceof ConnectionClosedException
                 || e instanceof MalformedChunkCodingException
                 || e instanceof NoHttpResponseException
-                || (e instanceof HttpResponseException response && response.getStatusCode() >= 500);
+                || (e instanceof HttpTransporterException response && response.getStatusCode() >= 500);
     }
 
     /** One file's download, which copies the received bytes to a file that outlives a failed attempt. */
@@ -166,7 +166,7 @@ public final class ResumingDownloads implements TransporterFactory {
                     transport.get(task);
                     refuseWebPage();
                     return;
-                } catch (IOException e) {
+                } catch (IOException | HttpTransporterException e) {
                     failuresInARow++;
                     if (!isRetriable(e) || (failuresInARow >= MIN_ATTEMPTS && isRepositoryDown())) {
                         throw e;
@@ -179,10 +179,10 @@ public final class ResumingDownloads implements TransporterFactory {
 
         /** Omits the last byte, because a server refuses a range that begins at the end of the file. */
         private void restoreReceivedBytes() throws IOException {
-            try (var target = FileChannel.open(task.getDataFile().toPath(), CREATE, WRITE, TRUNCATE_EXISTING)) {
+            try (var target = FileChannel.open(task.getDataPath(), CREATE, WRITE, TRUNCATE_EXISTING)) {
                 partial.transferTo(0, Math.max(0, partial.size() - 1), target);
             }
-            task.setDataFile(task.getDataFile(), /* resume= */ true);
+            task.setDataPath(task.getDataPath(), /* resume= */ true);
         }
 
         /** Maven only warns of a wrong checksum, so it would keep a proxy's page in place of the file for good. */

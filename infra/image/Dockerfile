@@ -2,8 +2,8 @@
 #   docker build -f infra/image/Dockerfile -t asyndgan/worker:local .
 # Compiles the sources, unless infra/image/layers has already staged a build. For GPUs, with CUDA 13 and cuDNN 9:
 #   docker build -f infra/image/Dockerfile --target worker-gpu --build-arg MAVEN_FLAGS=-Ptorch-gpu -t asyndgan/worker:cuda .
-ARG BUILDER=eclipse-temurin:17-jdk
-ARG RUNTIME=eclipse-temurin:17-jre
+ARG BUILDER=eclipse-temurin:25-jdk
+ARG RUNTIME=eclipse-temurin:25-jre
 ARG GPU_RUNTIME=nvidia/cuda:13.0.1-cudnn-runtime-ubuntu24.04
 
 FROM ${BUILDER} AS build

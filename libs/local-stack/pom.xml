@@ -27,7 +27,6 @@
             <phase>generate-resources</phase>
             <goals><goal>unpack</goal></goals>
             <configuration>
-              <silent>true</silent>
               <artifactItems>
                 <artifactItem>
                   <groupId>io.apicurio</groupId>

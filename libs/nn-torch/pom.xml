@@ -10,8 +10,8 @@
 
   <properties>
     <!-- libtorch's JavaCPP version, which does not change ND4J's results. -->
-    <javacpp.version>1.5.13</javacpp.version>
-    <openblas.version>0.3.31-1.5.13</openblas.version>
+    <javacpp.version>1.5.14</javacpp.version>
+    <openblas.version>0.3.34-1.5.14</openblas.version>
     <!-- All tests of this optional engine count as long tests. -->
     <skipTests>true</skipTests>
   </properties>

@@ -13,8 +13,7 @@
     <dependency><groupId>io.micronaut</groupId><artifactId>micronaut-inject</artifactId></dependency>
     <dependency><groupId>io.micronaut</groupId><artifactId>micronaut-http-server-netty</artifactId></dependency>
     <dependency><groupId>io.micronaut</groupId><artifactId>micronaut-management</artifactId></dependency>
-    <dependency><groupId>io.micronaut.micrometer</groupId><artifactId>micronaut-micrometer-core</artifactId></dependency>
-    <dependency><groupId>io.micronaut.micrometer</groupId><artifactId>micronaut-micrometer-registry-prometheus</artifactId></dependency>
+    <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-registry-prometheus</artifactId></dependency>
     <dependency><groupId>io.micronaut</groupId><artifactId>micronaut-jackson-databind</artifactId></dependency>
     <dependency>
       <groupId>io.micronaut.validation</groupId><artifactId>micronaut-validation</artifactId>

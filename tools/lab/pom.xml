@@ -11,8 +11,8 @@
   <properties>
     <forkCount>${tests.forks}</forkCount>
     <!-- libtorch's JavaCPP version, which does not change ND4J's results. -->
-    <javacpp.version>1.5.13</javacpp.version>
-    <openblas.version>0.3.31-1.5.13</openblas.version>
+    <javacpp.version>1.5.14</javacpp.version>
+    <openblas.version>0.3.34-1.5.14</openblas.version>
   </properties>
 
   <dependencies>

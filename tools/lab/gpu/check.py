@@ -42,6 +42,7 @@ def java_options():
 def start(program, *arguments):
     """Starts a packed Java program. Returns a function that waits for it and returns its output."""
     command = [f"{HERE}/jre/bin/java", "-Xmx8g", "-XX:+UseSerialGC", f"-Dorg.asyndgan.home={OUT}",
+               "--enable-native-access=ALL-UNNAMED", "--sun-misc-unsafe-memory-access=allow",
                *java_options(), "-cp", f"{HERE}/tests:{HERE}/lib/engine/*", program, *arguments]
     return begin(command)
 

@@ -69,7 +69,7 @@ pack() {
   (IFS=: && printf '%s' "${names[*]}") >"$folder/lib/class-path"
   pack_natives "$folder" "${natives[@]}"
   "$(dirname -- "$(readlink -f -- "$(command -v javac)")")/jlink" --output "$folder/jre" --strip-debug --no-header-files --no-man-pages \
-    --add-modules java.se,jdk.crypto.ec,jdk.management,jdk.unsupported,jdk.zipfs
+    --add-modules java.se,jdk.management,jdk.unsupported,jdk.zipfs
   say "Packed $(du -sh "$folder" | cut -f1) in $folder."
 }
 

@@ -6,12 +6,9 @@ micronaut:
     monitor:
       # Health is evaluated on request.
       enabled: false
-  metrics:
-    enabled: true
-    export:
-      prometheus:
-        enabled: true
-        descriptions: true
+  server:
+    # AllowedHosts checks the host name, on every address and with our own setting.
+    loopback-host-check: false
 jackson:
   # The pages expect null for an unknown value, and empty lists.
   serialization-inclusion: ALWAYS

@@ -75,9 +75,12 @@ public final class Asyndgan implements Runnable {
                 .filter(command -> arguments.length > 0 && arguments[0].equals(command.name()))
                 .toList();
         (named.isEmpty() ? all : named).forEach(command -> root.addSubcommand(command.type()));
-        root.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, help -> CommandGroup.ALL.stream()
-                .map(CommandGroup::render)
-                .collect(Collectors.joining()));
+        root.getHelpSectionMap()
+                .put(
+                        UsageMessageSpec.SECTION_KEY_COMMAND_LIST,
+                        help -> CommandGroup.ALL.stream()
+                                .map(CommandGroup::render)
+                                .collect(Collectors.joining()));
         return complete(root);
     }
 

@@ -19,8 +19,7 @@ final class ComposeFile {
 
     private static final String DATA = "servers";
     private static final int CLUSTER_ID_BYTES = 16;
-    private static final String TEMPLATE =
-            """
+    private static final String TEMPLATE = """
             # The servers of federation {name}; see docs/deploy.md. In this folder:
             #   docker compose up --detach
             # provision rewrites this file, so put your own changes into compose.override.yml.
@@ -44,7 +43,7 @@ final class ComposeFile {
               # The listeners are in broker/server.properties.
               broker:
                 <<: *server
-                image: ${KAFKA_IMAGE:-apache/kafka:4.3.2}
+                image: ${KAFKA_IMAGE:-apache/kafka:4.4.0}
                 network_mode: host
                 stop_grace_period: 1m
                 tmpfs: ["/tmp:exec,mode=1777", "/opt/kafka/config:uid={uid}", "/opt/kafka/logs:uid={uid}"]

@@ -48,11 +48,8 @@ final class Secrets {
     /** Creates a missing folder with mode 0700. */
     static void createFolder(Path folder) {
         try {
-            // Early updates of JDK 17 fail to "create" a symbolic link to a folder (JDK-8294193).
-            if (!Files.isDirectory(folder)) {
-                Files.createDirectories(
-                        folder, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
-            }
+            Files.createDirectories(
+                    folder, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
         } catch (IOException e) {
             throw notWritten(folder, e);
         }

@@ -49,7 +49,7 @@ class LocalRunIT {
     static void trains() throws IOException {
         tiny = TinyTraining.in(folder);
         ScheduledExecutorService watcher = Executors.newSingleThreadScheduledExecutor();
-        var unused = watcher.scheduleWithFixedDelay(LocalRunIT::noteCachedImages, 0, 100, TimeUnit.MILLISECONDS);
+        var _ = watcher.scheduleWithFixedDelay(LocalRunIT::noteCachedImages, 0, 100, TimeUnit.MILLISECONDS);
         try {
             tiny.train("first", "--mode=sync", "--compare-sites");
         } finally {
@@ -132,8 +132,9 @@ class LocalRunIT {
     void theReportShowsRealImagesDraftsAndFinishedImagesOfEverySite() throws IOException {
         String[] sections = Files.readString(first.report()).split("<h3>Cases for site ", -1);
 
-        assertThat(List.of(sections).subList(1, sections.length)).hasSize(2).allSatisfy(site -> assertThat(site)
-                .contains("alt=\"real\"", "alt=\"draft\"", "alt=\"finished\""));
+        assertThat(List.of(sections).subList(1, sections.length))
+                .hasSize(2)
+                .allSatisfy(site -> assertThat(site).contains("alt=\"real\"", "alt=\"draft\"", "alt=\"finished\""));
     }
 
     @Test

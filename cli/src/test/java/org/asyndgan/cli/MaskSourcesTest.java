@@ -172,9 +172,7 @@ class MaskSourcesTest {
             write(site, site + patient, patient, lastClass.applyAsInt(patient));
         }
         write(site, "test", patients, TUMOUR);
-        Files.writeString(
-                data.resolve(site + "/dataset.json"),
-                """
+        Files.writeString(data.resolve(site + "/dataset.json"), """
                 {"channel_names": {"0": "CT"}, "labels": {"background": 0, "organ": 1, "cyst": 2, "tumour": 3}}""");
     }
 

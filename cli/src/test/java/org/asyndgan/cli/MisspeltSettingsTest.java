@@ -77,10 +77,7 @@ class MisspeltSettingsTest {
 
     /** A semicolon stands for a line break. */
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
             a.yml        | asyndgan:;  withhold:;    body: true                    | ADG-504 | asyndgan.site.withhold-body
             a.yml        | asyndgan:;  threads: 1;site:;  copy-check: pause      | ADG-504 | asyndgan.site.copy-check
             a.yml        | asyngan:;  site:;    copy-check: pause                | ADG-504 | asyndgan.site.copy-check
@@ -106,9 +103,7 @@ class MisspeltSettingsTest {
 
     @Test
     void aSharedFileWithARepeatedGroupLosesNothing() throws IOException {
-        Path file = Files.writeString(
-                folder.resolve("all.yml"),
-                """
+        Path file = Files.writeString(folder.resolve("all.yml"), """
                 asyndgan:
                   site:
                     copy-check: "off"

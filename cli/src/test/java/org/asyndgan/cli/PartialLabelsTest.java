@@ -210,9 +210,11 @@ class PartialLabelsTest {
         assertThat(run.image().labels()).containsExactly(0, LIVER, SPLEEN);
         assertThat(site(0).masks().images()).isEqualTo(4 * PATIENTS);
         run = run.with("generator.realMasks", true);
-        assertThat(plan().masks()).isNotEmpty().allSatisfy(mask -> assertThat(mask.packed())
-                .hasSize(DEPTH)
-                .allMatch(slice -> slice.contains(LIVER + BodyMask.BODY)));
+        assertThat(plan().masks())
+                .isNotEmpty()
+                .allSatisfy(mask -> assertThat(mask.packed())
+                        .hasSize(DEPTH)
+                        .allMatch(slice -> slice.contains(LIVER + BodyMask.BODY)));
     }
 
     @Test

@@ -631,8 +631,10 @@ class PredictionTest {
 
     private TestVolume picture(String name) throws IOException {
         BufferedImage mask = ImageIO.read(out.resolve(name).toFile());
-        return TestVolume.of(List.of(mask.getWidth(), mask.getHeight(), 1), MM, (x, y, z) -> mask.getRaster()
-                .getSample(x, y, 0));
+        return TestVolume.of(
+                List.of(mask.getWidth(), mask.getHeight(), 1),
+                MM,
+                (x, y, z) -> mask.getRaster().getSample(x, y, 0));
     }
 
     private List<String> warnings() {

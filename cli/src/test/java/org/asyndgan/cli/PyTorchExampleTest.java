@@ -186,8 +186,7 @@ class PyTorchExampleTest {
                         "--probabilities",
                         saved))
                 .isEmpty();
-        String script =
-                """
+        String script = """
                 import sys, numpy, nibabel, PIL.Image
                 saved = numpy.load(sys.argv[1])
                 assert abs(saved["probabilities"].sum(0) - 1).max() < 1e-4
@@ -200,8 +199,7 @@ class PyTorchExampleTest {
 
     @Test
     void showsAConstantChannelAsBlack() throws Exception {
-        String script =
-                """
+        String script = """
                 import runpy, numpy
                 normalise = runpy.run_path("../infra/pytorch/predict.py")["normalise"]
                 assert (normalise(numpy.zeros((3, 3, 3)), "T1") == -1).all()

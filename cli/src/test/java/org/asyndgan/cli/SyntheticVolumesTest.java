@@ -342,8 +342,8 @@ class SyntheticVolumesTest {
         assertThat(out.resolve("dataset.json")).content().containsPattern(": ?" + LESION + "\\b");
         // The lesion is in slices 4 and 5, but a draft's pixel is as large as two slices, so only one is sampled.
         List<TrainingSample> slices = new SyntheticFolder(out).samples();
-        TrainingSample slice =
-                Collections.max(slices, Comparator.comparing(one -> one.image().at(30 * 48 + 20)));
+        TrainingSample slice = Collections.max(
+                slices, Comparator.comparingDouble(one -> one.image().at(30 * 48 + 20)));
         assertThat(slices.indexOf(slice)).isIn(4, 5);
         assertThat(slice.image().at(0)).isEqualTo(-1);
         assertThat(tissueOf(slice)).isCloseTo(tissueAt(MERCY), STYLE);
@@ -494,8 +494,9 @@ class SyntheticVolumesTest {
     /** Checks each slice of each case. A black slice has no tissue, and so fails. */
     private static void assertHaveStyle(int site, List<TrainingSample> samples) {
         double real = tissueAt(site);
-        assertThat(samples).isNotEmpty().allSatisfy(slice -> assertThat(tissueOf(slice))
-                .isCloseTo(real, STYLE));
+        assertThat(samples)
+                .isNotEmpty()
+                .allSatisfy(slice -> assertThat(tissueOf(slice)).isCloseTo(real, STYLE));
     }
 
     /** The mean of {@link #tissueOf} in a site's real slices. */

@@ -73,11 +73,7 @@ class TextFilesTest {
 
     /** A tilde stands for a line break. */
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            quoteCharacter = '`',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             dataset.json        | {"labels": {"background": 0, "kidney": 1, "kidney": 2}}      | kidney
             dataset.json        | {"labels": {"0": "background", "1": "kidney", "2": "kidney"}} | kidney
             dataset.json        | {"labels": {"background": 0}}, "channel_names": {"0": "CT"}} | ADG-221

@@ -56,9 +56,7 @@ class VolumesTest {
             volume((x, y, z) -> (x + shift) % SIDE / (SIDE / 2))
                     .write(data.resolve("labels" + ending + "/p" + ending + ".nii"));
         }
-        Files.writeString(
-                data.resolve("dataset.json"),
-                """
+        Files.writeString(data.resolve("dataset.json"), """
                 {"channel_names": {"0": "CT"}, "labels": {"background": 0, "liver": 1}, "numTraining": 1,
                  "file_ending": ".nii"}
                 """);
@@ -189,9 +187,7 @@ class VolumesTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aSiteSharesTheMasksOfTheirSlicesAndDecidesOnTheirOrder(boolean withholds) throws IOException {
-        Path run = Files.writeString(
-                folder.resolve("run.json"),
-                """
+        Path run = Files.writeString(folder.resolve("run.json"), """
 {"image": {"labels": [0, 1], "channels": ["CT"], "plane": "AXIAL", "spacing": 1, "sliceSpacing": 3, "body": true, "size": 32}}
 """);
         String text = succeed(

@@ -75,8 +75,7 @@ public record DataCard(
             " Each site with a denoiser has tested with a small U-Net that its denoiser's images show their masks. Where that"
                     + " could not be measured, the site only required a minimum of training, so look at the images.";
 
-    private static final String PROHIBITED =
-            """
+    private static final String PROHIBITED = """
             - Diagnosis, treatment, or any decision about a person.
             - Re-identification of patients.
             - Use as a test set. Evaluate networks on real images.""";
@@ -225,13 +224,12 @@ public record DataCard(
                 new StringBuilder("| channel | name | normalisation | values |\n| --- | --- | --- | --- |\n");
         for (int c = 0; c < run.channels(); c++) {
             Modality channel = run.image().modalities().get(c);
-            String rule =
-                    switch (channel.normalization()) {
-                        case HOUNSFIELD -> "fixed window of " + channel.range(" to ") + " HU, coarser outside it";
-                        case FIXED -> "fixed range of " + channel.range(" to ") + ", coarser above it";
-                        case PERCENTILE -> "percentiles of each volume or picture";
-                        case NONE -> "range of the bit depth";
-                    };
+            String rule = switch (channel.normalization()) {
+                case HOUNSFIELD -> "fixed window of " + channel.range(" to ") + " HU, coarser outside it";
+                case FIXED -> "fixed range of " + channel.range(" to ") + ", coarser above it";
+                case PERCENTILE -> "percentiles of each volume or picture";
+                case NONE -> "range of the bit depth";
+            };
             String unit = channel.isCt() ? "HU" : channel.isFixed() ? "the sites' unit" : "0 to 1000, no unit";
             String values = run.dataset().hasVolumes() ? unit : "0 to 255";
             table.append("| " + c + " | " + channel.name() + " | " + rule + " | " + values + " |\n");
@@ -247,15 +245,13 @@ public record DataCard(
                 nnU-Net reorients, resamples and normalises it. The files here have the orientation %s, whatever the sites' scans had. \
                 Other tools must turn a real scan to that orientation, slice it in this plane, resample it to this \
                 spacing, and standardise each channel without a unit per case, for real and synthetic cases alike. \
-                An oblique stack must first be placed in this plane."""
-                .formatted(
-                        run.image().plane(),
-                        run.image().spacing(),
-                        run.asksForVolumes()
-                                ? "Each case is one volume, with slices "
-                                        + run.image().sliceSpacing() + " mm apart."
-                                : "The slices of a case are independent samples and their distance is arbitrary, so train only 2d networks.",
-                        run.image().plane().orientation());
+                An oblique stack must first be placed in this plane.""".formatted(
+                run.image().plane(),
+                run.image().spacing(),
+                run.asksForVolumes()
+                        ? "Each case is one volume, with slices " + run.image().sliceSpacing() + " mm apart."
+                        : "The slices of a case are independent samples and their distance is arbitrary, so train only 2d networks.",
+                run.image().plane().orientation());
     }
 
     private String pictures() {
@@ -264,8 +260,7 @@ public record DataCard(
                 finer detail. PNG files have no pixel spacing.
 
                 Before prediction, a real picture needs these channels, this normalisation to 8 bits, and the resolution \
-                of the sites' pictures."""
-                .formatted(run.image().size());
+                of the sites' pictures.""".formatted(run.image().size());
     }
 
     private String utility() {
@@ -289,15 +284,12 @@ public record DataCard(
                 .sorted(Comparator.comparingDouble(UNetScore::dice).reversed())
                 .map(uNet -> "| " + trainedOn(uNet.trainedOn()) + " | " + uNet.samples() + " | "
                         + TextTable.decimal(uNet.dice(), 3) + " |")
-                .collect(Collectors.joining(
-                        "\n",
-                        """
+                .collect(Collectors.joining("\n", """
                         Scores of the same U-Net on all held-out patients, by training set.
 
                         | trained on | samples | Dice |
                         | --- | --- | --- |
-                        """,
-                        ""));
+                        """, ""));
     }
 
     private static String trainedOn(TrainingSet set) {

@@ -60,7 +60,7 @@ record NnUNetLabels(Map<String, List<Integer>> labels, List<Integer> regionOrder
                                 .distinct()
                                 .sorted()
                                 .toList())));
-        regions.sort(Comparator.comparing(region -> region.getValue().size()));
+        regions.sort(Comparator.comparingInt(region -> region.getValue().size()));
         Map<Integer, Map.Entry<String, List<Integer>>> lastFirst = new LinkedHashMap<>();
         for (Map.Entry<String, List<Integer>> region : regions) {
             List<Integer> open = region.getValue().stream()

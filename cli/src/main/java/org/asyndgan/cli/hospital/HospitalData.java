@@ -33,9 +33,10 @@ record HospitalData(DatasetFolder folder, PictureScale scale, Set<WarningCode> a
      */
     ExperimentSettings fitTo(RunSettings run, Screen screen) {
         if (!accepted.contains(WarningCode.CLASS_NAMES)) {
-            folder.sites().forEach(site -> run.classTable().conflictWith(site).ifPresent(conflict -> {
-                throw new CodedException(ErrorCode.DATA_WARNINGS, conflict + ".");
-            }));
+            folder.sites()
+                    .forEach(site -> run.classTable().conflictWith(site).ifPresent(conflict -> {
+                        throw new CodedException(ErrorCode.DATA_WARNINGS, conflict + ".");
+                    }));
         }
         DatasetSummary summary = DatasetSummary.of(folder, run.image().plane());
         screen.show(Inspection.of(folder, summary).plus(NameCheck.ofChannels(folder, run.dataset())), accepted);

@@ -25,7 +25,7 @@ public final class ComputeThreads {
      * @param requested 0 for the saved number, or else a share of the cores
      */
     public static int settle(RunFolder folder, int requested, int cores, int sites, Consumer<String> notes) {
-        int share = Math.max(1, cores / Math.max(MIN_SHARES, Math.min(MAX_SHARES, sites)));
+        int share = Math.max(1, cores / Math.clamp(sites, MIN_SHARES, MAX_SHARES));
         int threads = requested > 0 ? requested : folder.threads().orElse(share);
         int previous = folder.threads().orElse(threads);
         if (threads != previous) {

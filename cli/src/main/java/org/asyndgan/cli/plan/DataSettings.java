@@ -178,7 +178,7 @@ public final class DataSettings {
                     + " pixels, more than the usual limit of " + MAX_SIZE
                     + "; choose a larger spacing, or set --image-size, to which they are cropped");
         }
-        choose("image.size", (int) Math.max(MIN_SIZE, Math.min(MAX_SIZE, size)));
+        choose("image.size", Math.clamp(size, MIN_SIZE, MAX_SIZE));
         choose("image.spacing", size > MAX_SIZE ? spacingToFit(grid, MAX_SIZE) : spacing);
     }
 

@@ -41,7 +41,7 @@ final class RunData {
     private static final String COLOURS = "labelmap.txt";
     private static final String BETWEEN = "  ";
     private static final CSVFormat QUOTED =
-            CSVFormat.RFC4180.builder().setQuoteMode(QuoteMode.ALL).build();
+            CSVFormat.RFC4180.builder().setQuoteMode(QuoteMode.ALL).get();
 
     private RunData() {}
 
@@ -158,7 +158,7 @@ final class RunData {
                 change.ifPresent(what -> changes.add("Site " + site.name() + " " + what + "."));
             }
             before.keySet().forEach(site -> changes.add("Site " + site + " is gone."));
-            return changes;
+            return List.copyOf(changes);
         } catch (CodedException e) {
             return List.of(e.getMessage());
         }

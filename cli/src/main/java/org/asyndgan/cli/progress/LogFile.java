@@ -72,7 +72,7 @@ public final class LogFile {
         try {
             PrivateFiles.createFolderIfMissing(file.getParent());
             PrivateFiles.createFile(file);
-        } catch (IOException | UnsupportedOperationException ignored) {
+        } catch (IOException | UnsupportedOperationException _) {
             // Either the file already exists, or the worker will report an unusable state folder (ADG-511).
         }
     }

@@ -99,7 +99,7 @@ public final class PredictionExamples {
         if (!ranked.isEmpty()) {
             chosen.put(ranked.get(0), "Best");
             chosen.put(ranked.get(ranked.size() / 2), "Median");
-            chosen.put(ranked.get(ranked.size() - 1), ranked.size() == 1 ? "The only patient with a finding" : "Worst");
+            chosen.put(ranked.getLast(), ranked.size() == 1 ? "The only patient with a finding" : "Worst");
         }
         return chosen;
     }

@@ -46,7 +46,7 @@ public final class Sections {
         }
         int row = fullest(byRow);
         int column = fullest(byColumn);
-        int height = (int) Math.max(1, Math.min(MAX_ROWS, Math.round(volume.size() * pixelsPerSlice)));
+        int height = Math.clamp(Math.round(volume.size() * pixelsPerSlice), 1, MAX_ROWS);
         List<TrainingSample> downwards =
                 new LazyList<>(height, y -> volume.get(volume.size() - 1 - y * volume.size() / height));
         return List.of(
@@ -77,8 +77,10 @@ public final class Sections {
                         first.image().dim(0),
                         slices.size(),
                         side),
-                LabelMap.generate(slices.size(), side, first.labels().classes(), p -> slices.get(p / side)
-                        .labels()
-                        .at(position.applyAsInt(p % side))));
+                LabelMap.generate(
+                        slices.size(),
+                        side,
+                        first.labels().classes(),
+                        p -> slices.get(p / side).labels().at(position.applyAsInt(p % side))));
     }
 }

@@ -108,7 +108,7 @@ public final class Launcher {
                 .filter(option -> option.matches("-XX:\\+Use(Serial|Parallel|G1|Z|Shenandoah)GC"))
                 .toList();
         command.removeAll(collectors);
-        command.add(collectors.get(collectors.size() - 1));
+        command.add(collectors.getLast());
     }
 
     /** Returns the JVM options that a child inherits, omitting the agent and terminal options. */

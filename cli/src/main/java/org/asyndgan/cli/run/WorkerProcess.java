@@ -56,7 +56,7 @@ public final class WorkerProcess {
     /** Returns the last log line, in which a worker reports its failure. */
     private String failureMessage() {
         List<String> lines = log.lines();
-        String last = lines.isEmpty() ? EMPTY_LOG : lines.get(lines.size() - 1);
+        String last = lines.isEmpty() ? EMPTY_LOG : lines.getLast();
 
         String message = last.strip();
         return message.endsWith(".") || message.endsWith(")") ? message : message + ".";

@@ -55,8 +55,9 @@ class DenoiserAttacksTest {
                 .allSatisfy(attack ->
                         assertThat(attack.auc().value()).as(attack.name()).isGreaterThan(0.9));
         List<DenoiserReconstruction> results = attacks.reconstructions();
-        assertThat(results).hasSize(9).allSatisfy(result -> assertThat(gap(result))
-                .isGreaterThan(0.2));
+        assertThat(results)
+                .hasSize(9)
+                .allSatisfy(result -> assertThat(gap(result)).isGreaterThan(0.2));
         assertThat(results)
                 .map(DenoiserAttacksTest::gap)
                 .as("each strength has an effect")
@@ -72,8 +73,9 @@ class DenoiserAttacksTest {
     void findsNothingInADenoiserThatHasLearntNothing() {
         DenoiserAttacks attacks = attack(plan(1));
 
-        assertThat(attacks.membership()).allSatisfy(attack -> assertThat(0.5)
-                .isBetween(attack.auc().low(), attack.auc().high()));
+        assertThat(attacks.membership())
+                .allSatisfy(attack -> assertThat(0.5)
+                        .isBetween(attack.auc().low(), attack.auc().high()));
         assertThat(attacks.reconstructions())
                 .allSatisfy(result -> assertThat(gap(result)).isBetween(-0.1, 0.1));
     }

@@ -16,6 +16,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -216,9 +218,9 @@ class ComposeStackIT {
 
     /** Starts the services and their dependencies. */
     private void up(String... services) {
-        List<String> words = new java.util.ArrayList<>(List.of("up", "--detach", "--no-build"));
+        List<String> words = new ArrayList<>(List.of("up", "--detach", "--no-build"));
         words.addAll(List.of(services));
-        if (services == ALL && System.getenv("GRAFANA_IMAGE") != null) {
+        if (Arrays.equals(services, ALL) && System.getenv("GRAFANA_IMAGE") != null) {
             words.add("grafana");
         }
         stack(words.toArray(String[]::new));
@@ -292,7 +294,7 @@ class ComposeStackIT {
     }
 
     private static List<String> with(List<String> words, String... more) {
-        List<String> all = new java.util.ArrayList<>(words);
+        List<String> all = new ArrayList<>(words);
         all.addAll(List.of(more));
         return all;
     }

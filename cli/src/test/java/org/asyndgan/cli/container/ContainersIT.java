@@ -71,8 +71,9 @@ class ContainersIT {
                     .waitingFor(Wait.forHttp("/health").forStatusCode(200).withStartupTimeout(TIMEOUT))
                     .start();
             assertThat(generator.execInContainer("id", "-u").getStdout()).isEqualToIgnoringNewLines("1000");
-            await().atMost(TIMEOUT).untilAsserted(() -> assertThat(metrics(generator))
-                    .contains("asyndgan_process_memory_bytes", "asyndgan_kafka_consumer_lag_records"));
+            await().atMost(TIMEOUT)
+                    .untilAsserted(() -> assertThat(metrics(generator))
+                            .contains("asyndgan_process_memory_bytes", "asyndgan_kafka_consumer_lag_records"));
 
             site.withFileSystemBind(DATA, "/data", BindMode.READ_ONLY).start();
 

@@ -49,8 +49,7 @@ class GuidesIT {
     private static final String ALLOW_SMALL_RUN = " --allow draft.unchecked=true";
 
     /** The servers do not run long enough to gain from the optimising compiler. */
-    private static final String QUICK_START =
-            """
+    private static final String QUICK_START = """
             services:
               broker:
                 environment: &quick
@@ -224,7 +223,7 @@ class GuidesIT {
                         project,
                         "OMP_NUM_THREADS",
                         "1"));
-        Command command = new Command(words.get(words.size() - 1), builder.start(), log);
+        Command command = new Command(words.getLast(), builder.start(), log);
         started.add(command);
         return command;
     }

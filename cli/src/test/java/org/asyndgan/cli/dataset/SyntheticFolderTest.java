@@ -144,8 +144,9 @@ class SyntheticFolderTest {
         }
 
         assertThat(exitCodes).containsExactly(0, 0, 1);
-        assertThat(raw.toFile().listFiles()).hasSize(2).allSatisfy(copy -> assertThat(copy.list())
-                .containsExactly("dataset.json"));
+        assertThat(raw.toFile().listFiles())
+                .hasSize(2)
+                .allSatisfy(copy -> assertThat(copy.list()).containsExactly("dataset.json"));
     }
 
     @Test

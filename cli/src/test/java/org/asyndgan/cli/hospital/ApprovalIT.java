@@ -218,9 +218,11 @@ class ApprovalIT {
         List<T> all = new ArrayList<>();
         try (var registry = new SchemaRegistry(link.registry());
                 var reader = LogReader.scanning(link.broker(), "test")) {
-            reader.scan(topic, 0, reader.end(topic), record -> registry.read(topic, record.value())
-                    .valid()
-                    .ifPresent(all::add));
+            reader.scan(
+                    topic,
+                    0,
+                    reader.end(topic),
+                    record -> registry.read(topic, record.value()).valid().ifPresent(all::add));
         }
         return all;
     }

@@ -227,12 +227,11 @@ class ConventionsTest {
     @ParameterizedTest
     @EnumSource(names = {"SWAPPED_LABELS", "FLIPPED_SITE", "SPACING_UNITS"})
     void aRunThatWasPlannedDespiteAFaultySiteStillStopsIt(WarningCode fault) throws IOException {
-        UnaryOperator<Abdomen> change =
-                switch (fault) {
-                    case SWAPPED_LABELS -> one -> one.numbered(2, 1);
-                    case FLIPPED_SITE -> Abdomen::turned;
-                    default -> Abdomen::halved;
-                };
+        UnaryOperator<Abdomen> change = switch (fault) {
+            case SWAPPED_LABELS -> one -> one.numbered(2, 1);
+            case FLIPPED_SITE -> Abdomen::turned;
+            default -> Abdomen::halved;
+        };
         Abdomen.site(folder.resolve("faulty"), 8, i -> change.apply(Abdomen.of(20 + i)));
         Abdomen.site(folder.resolve("right"), 10, Abdomen::of);
         DataProfile both = DatasetSummary.of(DatasetFolder.open(folder)).profile();
@@ -355,9 +354,7 @@ class ConventionsTest {
         NEW.image().writeDicom(site().resolve("images/seg/STUDY/CT"), "1", "CT");
         NEW.labels().writeDicom(site().resolve("images/seg/STUDY/DOSE"), "2", "RTDOSE");
         NEW.numbered(2, 1).labels().write(site().resolve("labels/seg/1.nrrd"));
-        Files.writeString(
-                site().resolve("labels/seg/meta.json"),
-                """
+        Files.writeString(site().resolve("labels/seg/meta.json"), """
             {"segmentAttributes": [[{"labelID": 1, "SegmentLabel": "spleen"}, {"labelID": 2, "SegmentLabel": "liver"}]]}""");
         NEW.image().write(site().resolve("images/contours.nii"));
         Files.writeString(site().resolve("images/contours.json"), "{}");
@@ -371,10 +368,12 @@ class ConventionsTest {
         SiteFolder site = SiteFolder.open(site());
 
         assertThat(site.skipped().warnings("mercy")).isEmpty();
-        assertThat(site.cases()).hasSize(3).allSatisfy(files -> assertThat(run.classTable()
-                        .valuesOf(LoadedCase.read(site, files, LabelReader.of(site), Plane.AXIAL)
-                                .classes(run.classTable())))
-                .containsExactly(NEW.labels().voxels().toArray(Integer[]::new)));
+        assertThat(site.cases())
+                .hasSize(3)
+                .allSatisfy(files -> assertThat(run.classTable()
+                                .valuesOf(LoadedCase.read(site, files, LabelReader.of(site), Plane.AXIAL)
+                                        .classes(run.classTable())))
+                        .containsExactly(NEW.labels().voxels().toArray(Integer[]::new)));
     }
 
     @Test

@@ -42,8 +42,7 @@ class SettingsPageTest {
             "asyndgan.site-page.dangerously-open-to-other-machines",
                     "Lets other machines open a site's page, which shows real images.");
 
-    private final StringBuilder page = new StringBuilder(
-            """
+    private final StringBuilder page = new StringBuilder("""
 # Settings
 
 This page lists the settings of a run and of each worker. It is generated from the program's help by `SettingsPageTest`.

@@ -81,9 +81,7 @@ class RunDataTest {
     void patientsAndImagesInFoldersOfTheirOwnAreKept() throws IOException {
         Path inside = Files.createDirectories(folder.resolve("data/mercy/images/scanner"));
         Files.move(folder.resolve("data/mercy/images/01.png"), inside.resolve("01.png"));
-        Files.writeString(
-                folder.resolve("data/mercy/manifest.csv"),
-                """
+        Files.writeString(folder.resolve("data/mercy/manifest.csv"), """
                 file,patient,split
                 scanner/01.png,"Roe, ""Jo"" J.",train
                 02.png,Doe,validation

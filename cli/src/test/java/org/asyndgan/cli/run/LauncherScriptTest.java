@@ -94,9 +94,7 @@ class LauncherScriptTest {
         Path root = clone.toRealPath();
         Files.createDirectories(root.resolve("cli/src/main"));
         Files.createFile(root.resolve("cli/pom.xml"));
-        program(
-                root.resolve("mvnw"),
-                """
+        program(root.resolve("mvnw"), """
                 mkdir -p libs/base/target && touch libs/base/target/base.jar cli/target/cli-1.jar library.jar
                 printf %s "$PWD/libs/base/target/base.jar:$PWD/library.jar" >cli/target/class-path
                 echo Building AsynDGAN | tee -a builds""");
@@ -153,7 +151,7 @@ class LauncherScriptTest {
         Files.writeString(Files.createDirectory(clone.resolve("lib")).resolve("class-path"), "lib/a.jar");
         program(
                 Files.createDirectory(clone.resolve("bin")).resolve("java"),
-                "printf '%s\\n' 'full version \"17\"' \"$@\" $JDK_JAVA_OPTIONS");
+                "printf '%s\\n' 'full version \"25\"' \"$@\" $JDK_JAVA_OPTIONS");
         var builder = new ProcessBuilder("bash", clone.resolve("asyndgan").toString());
         builder.environment().put("JAVA_HOME", clone.toString());
         builder.environment().put("HOME", clone.resolve("missing").toString());

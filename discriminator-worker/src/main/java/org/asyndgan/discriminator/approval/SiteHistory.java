@@ -207,8 +207,9 @@ public final class SiteHistory {
 
     /** Returns the entry, by a person or automatic, that currently approves a run file under these terms. */
     public synchronized Optional<AuditEntry> approval(String name, String sha256, Map<String, String> terms) {
-        return openRun(name, sha256).flatMap(run -> run.approval).filter(entry -> entry.details()
-                .equals(terms));
+        return openRun(name, sha256)
+                .flatMap(run -> run.approval)
+                .filter(entry -> entry.details().equals(terms));
     }
 
     /** The terms of a run file's latest approval, even if that has ended; empty if it was never approved. */

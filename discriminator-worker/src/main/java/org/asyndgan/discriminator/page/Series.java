@@ -37,7 +37,7 @@ final class Series {
         int bucket = (int) (step / width);
         used = Math.max(used, bucket + 1);
         times[bucket] = Math.max(times[bucket], at);
-        Columns columns = byName.computeIfAbsent(name, unused -> new Columns(buckets));
+        Columns columns = byName.computeIfAbsent(name, _ -> new Columns(buckets));
         float kept = (float) value;
         if (Float.isFinite(kept)) {
             columns.put(bucket, kept);

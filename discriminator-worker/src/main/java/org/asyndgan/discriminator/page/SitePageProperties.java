@@ -16,4 +16,5 @@ import io.micronaut.core.bind.annotation.Bindable;
 @Requires(env = "site")
 @Introspected
 @ConfigurationProperties("asyndgan.site-page")
-public record SitePageProperties(@Bindable(defaultValue = "false") boolean dangerouslyOpenToOtherMachines) {}
+public record SitePageProperties(
+        @Bindable(defaultValue = "false") boolean dangerouslyOpenToOtherMachines) {}

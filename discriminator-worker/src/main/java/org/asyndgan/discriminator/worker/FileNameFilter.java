@@ -100,7 +100,7 @@ record FileNameFilter(Path data) {
 
     private static RuntimeException redactUnexpected(Throwable error) {
         List<Throwable> causes = causesOf(error);
-        Throwable origin = causes.get(causes.size() - 1);
+        Throwable origin = causes.getLast();
         var redacted = new RuntimeException(
                 origin.getClass().getName() + ", whose message is omitted because it may name a patient's file",
                 jvmErrorIn(error));

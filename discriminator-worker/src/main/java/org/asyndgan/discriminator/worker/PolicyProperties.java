@@ -13,21 +13,23 @@ import org.asyndgan.runtime.setting.Flag;
 @ConfigurationProperties(PolicyProperties.PREFIX)
 public record PolicyProperties(
         @Flag("How runs within the policy are approved: manually (`asyndgan runs` or the site's page) or"
-                        + " automatically."
-                        + " DANGEROUSLY_UNCHECKED also disables the policy; use it only for data that the"
-                        + " centre may see.")
-                @Bindable(defaultValue = "MANUAL")
-                Approval approval,
+                + " automatically."
+                + " DANGEROUSLY_UNCHECKED also disables the policy; use it only for data that the"
+                + " centre may see.")
+        @Bindable(defaultValue = "MANUAL")
+        Approval approval,
+
         @Flag("Minimum number of training patients required to join a run; test patients do not count.")
-                @Bindable(defaultValue = "10")
-                @Min(1)
-                int minPatients,
+        @Bindable(defaultValue = "10")
+        @Min(1)
+        int minPatients,
+
         @Flag(
-                        label = "RULE",
-                        value = "Replaces the policy's rule for a run setting, such as steps=1..100000,"
-                                + " loss=LEAST_SQUARES/HINGE or image.size=any. docs/hospital.md lists the defaults.")
-                @Nullable
-                List<String> allow) {
+                label = "RULE",
+                value = "Replaces the policy's rule for a run setting, such as steps=1..100000,"
+                        + " loss=LEAST_SQUARES/HINGE or image.size=any. docs/hospital.md lists the defaults.")
+        @Nullable
+        List<String> allow) {
 
     static final String PREFIX = "asyndgan.site-policy";
 

@@ -94,12 +94,11 @@ final class RunReviewer implements ReviewedRuns.Reviewer {
                     .orElseGet(() -> new DatasetException(ErrorCode.RUN_UNSUITABLE, e.getMessage() + ".", e));
             view.refusedRun(run.name(), detailed.getMessage());
             CodedException error = filter.redactCoded(detailed);
-            Participation participation =
-                    switch (error.code()) {
-                        case OUTSIDE_POLICY, TOO_FEW_PATIENTS ->
-                            new Participation(ParticipationState.DECLINED, error.getMessage());
-                        default -> cannotLoad(run, error.code());
-                    };
+            Participation participation = switch (error.code()) {
+                case OUTSIDE_POLICY, TOO_FEW_PATIENTS ->
+                    new Participation(ParticipationState.DECLINED, error.getMessage());
+                default -> cannotLoad(run, error.code());
+            };
             return new Review.Refusal(participation, error.getMessage());
         }
     }

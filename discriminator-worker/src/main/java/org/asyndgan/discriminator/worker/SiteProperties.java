@@ -18,30 +18,43 @@ import org.asyndgan.runtime.setting.SettingsException;
 @Introspected
 @ConfigurationProperties(SiteProperties.PREFIX)
 public record SiteProperties(
-        @Flag(label = "SITE", value = "Name of the site.") @Nullable String name,
-        @Flag(label = "DIR", value = "Folder that contains this site's images/ and labels/.") @Nullable String data,
+        @Flag(label = "SITE", value = "Name of the site.") @Nullable
+        String name,
+
+        @Flag(label = "DIR", value = "Folder that contains this site's images/ and labels/.") @Nullable
+        String data,
+
         @Flag(
-                        label = "RULE",
-                        value =
-                                "Maps this site's label values to the run's, such as 255=1 or 1-65535=1 (a range). What is not annotated: 3=ignore (pixels), gaps=ignore (slices), 2=unlabelled (a class).")
-                @Nullable
-                List<String> labelMap,
-        @Flag(label = "CODE", value = WarningCode.HELP) @Nullable List<String> accept,
+                label = "RULE",
+                value =
+                        "Maps this site's label values to the run's, such as 255=1 or 1-65535=1 (a range). What is not annotated: 3=ignore (pixels), gaps=ignore (slices), 2=unlabelled (a class).")
+        @Nullable
+        List<String> labelMap,
+
+        @Flag(label = "CODE", value = WarningCode.HELP) @Nullable
+        List<String> accept,
+
         @Flag("Does not share body masks, which show each patient's outline.") @Bindable(defaultValue = "false")
-                boolean withholdBody,
+        boolean withholdBody,
+
         @Flag("Does not tell which slices form a volume. Synthetic volumes then take their shapes from other sites.")
-                @Bindable(defaultValue = "false")
-                boolean withholdSliceOrder,
+        @Bindable(defaultValue = "false")
+        boolean withholdSliceOrder,
+
         @Flag(
-                        "Trains no denoiser and answers no draft batches. In a run with a draft, the data set then has no cases in the style of this site.")
-                @Bindable(defaultValue = "false")
-                boolean withholdDenoiser,
-        @Flag("Also sends losses and scores of real images.") @Bindable(defaultValue = "false") boolean sendRealScores,
+                "Trains no denoiser and answers no draft batches. In a run with a draft, the data set then has no cases in the style of this site.")
+        @Bindable(defaultValue = "false")
+        boolean withholdDenoiser,
+
+        @Flag("Also sends losses and scores of real images.") @Bindable(defaultValue = "false")
+        boolean sendRealScores,
+
         @Flag("Fine-tunes the run's U-Net on the site's images, and sends its weights. They can reveal who took part.")
-                @Bindable(defaultValue = "false")
-                boolean sendWeights,
+        @Bindable(defaultValue = "false")
+        boolean sendWeights,
+
         @Flag("What the site does if a synthetic image copies a real one.") @Bindable(defaultValue = "PAUSE")
-                CopyCheck.Mode copyCheck) {
+        CopyCheck.Mode copyCheck) {
 
     static final String PREFIX = "asyndgan.site";
 

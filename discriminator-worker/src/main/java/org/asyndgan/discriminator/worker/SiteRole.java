@@ -146,7 +146,7 @@ final class SiteRole implements WorkerRole {
     /** Skips a start that repeats the latest entry, because the centre can force any number of restarts. */
     private void recordStart(Map<String, String> effective) {
         List<AuditEntry> entries = decisions.log().entries();
-        if (entries.isEmpty() || !entries.get(entries.size() - 1).details().equals(effective)) {
+        if (entries.isEmpty() || !entries.getLast().details().equals(effective)) {
             decisions
                     .log()
                     .tryAppend(AuditEntry.of(AuditEvent.STARTED, AuditEntry.WORKER, "")

@@ -190,12 +190,11 @@ final class SiteTelemetry implements SiteObserver {
 
     /** Describes an alarm; {@code image} is how the text refers to the real image. */
     static String explain(CopyAlarm alarm, String image) {
-        String what =
-                switch (alarm.kind()) {
-                    case COPY -> "A synthetic image is a near copy of ";
-                    case MATCH_RATE -> "Too many synthetic patches match real ones, and the latest is part of ";
-                    case CONVERGENCE -> "The centre keeps sending images that resemble ";
-                };
+        String what = switch (alarm.kind()) {
+            case COPY -> "A synthetic image is a near copy of ";
+            case MATCH_RATE -> "Too many synthetic patches match real ones, and the latest is part of ";
+            case CONVERGENCE -> "The centre keeps sending images that resemble ";
+        };
         return String.format(
                 Locale.ROOT,
                 "%s%s: the correlation not explained by the mask is %.2f (threshold %.2f). The generator may have"

@@ -150,7 +150,7 @@ class CopyAlarmTest {
 
     private Participation published() {
         List<SiteManifest> manifests = topics.manifests.all();
-        return manifests.get(manifests.size() - 1).participation();
+        return manifests.getLast().participation();
     }
 
     private void send(FloatTensor... images) {

@@ -210,8 +210,9 @@ class DraftAnswersTest {
 
         assertThat(answers().subList(0, 4)).hasOnlyElementsOfType(SiteCorrection.class);
         assertThat(answers().get(4)).isInstanceOf(SiteRefusal.class);
-        assertThat(log.of(MERCY).manifests.all()).last().satisfies(manifest -> assertThat(manifest.participation())
-                .isEqualTo(Participation.COPY_ALARM));
+        assertThat(log.of(MERCY).manifests.all())
+                .last()
+                .satisfies(manifest -> assertThat(manifest.participation()).isEqualTo(Participation.COPY_ALARM));
     }
 
     private SiteLoop start() {

@@ -88,7 +88,7 @@ class SiteViewTest {
         List<SiteView.Judged> gallery = view.summary(NOW).gallery();
         assertThat(gallery).hasSizeBetween(Gallery.MAX_COUNT / 2, Gallery.MAX_COUNT);
         assertThat(gallery.get(0).number()).isLessThan(500);
-        assertThat(gallery.get(gallery.size() - 1).number()).isGreaterThan(4500);
+        assertThat(gallery.getLast().number()).isGreaterThan(4500);
         assertThat(gallery)
                 .allSatisfy(one ->
                         assertThat(view.image(one.number(), one.rows().get(0))).isPresent());

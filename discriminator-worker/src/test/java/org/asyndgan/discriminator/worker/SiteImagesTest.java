@@ -107,8 +107,10 @@ class SiteImagesTest {
         Review review = reviewer.review(larger);
 
         logger.detachAppender(log);
-        assertThat(review).isInstanceOfSatisfying(Review.Refusal.class, refusal -> assertThat(refusal.participation())
-                .hasToString("awaiting approval"));
+        assertThat(review)
+                .isInstanceOfSatisfying(
+                        Review.Refusal.class,
+                        refusal -> assertThat(refusal.participation()).hasToString("awaiting approval"));
         assertThat(review.message()).contains("1 of its conventions", "ADG-220").doesNotContain("small", "spacing");
         assertThat(log.list)
                 .extracting(ILoggingEvent::getFormattedMessage)

@@ -354,7 +354,7 @@ class SiteRoundsTest implements SiteRoundLog {
 
     @Override
     public int lastReply() {
-        return replies.isEmpty() ? -1 : replies.get(replies.size() - 1).round();
+        return replies.isEmpty() ? -1 : replies.getLast().round();
     }
 
     @Override

@@ -35,7 +35,7 @@ final class AnswerTimeouts {
     void answered(SiteId site, double now) {
         double latest = INTERVALS * (now - lastAnswers.getOrDefault(site, start));
         double timeout = Math.max(latest, timeouts.getOrDefault(site, initial) - latest);
-        timeouts.put(site, Math.max(MIN_SECONDS, Math.min(MAX_SECONDS, timeout)));
+        timeouts.put(site, Math.clamp(timeout, MIN_SECONDS, MAX_SECONDS));
         lastAnswers.put(site, now);
     }
 

@@ -424,7 +424,7 @@ public final class GeneratorLoop {
     }
 
     private boolean publishUnlessRevised(List<SyntheticSample> samples) {
-        SyntheticSample latest = samples.get(samples.size() - 1);
+        SyntheticSample latest = samples.getLast();
         boolean isCheckDue =
                 latest.index() + 1 == latest.count() || now() - revisionCheckedAt >= REVISION_CHECK_SECONDS;
         if (isCheckDue && revise(Member::restartsPublishing)) {

@@ -60,9 +60,10 @@ public final class RunReplay {
     }
 
     private long restore(Snapshot<CentralGenerator.Saved> snapshot) {
-        snapshot.state().run().members().forEach((site, member) -> generator
-                .masks()
-                .readUpTo(site, member.masksEnd(), log));
+        snapshot.state()
+                .run()
+                .members()
+                .forEach((site, member) -> generator.masks().readUpTo(site, member.masksEnd(), log));
         return generator.restore(snapshot);
     }
 

@@ -34,8 +34,7 @@ import org.asyndgan.runtime.checkpoint.SnapshotFolder;
  */
 public final class GeneratorErasure {
 
-    private static final String REMAINS =
-            """
+    private static final String REMAINS = """
             What cannot be removed:
               - The generator's weights keep what they have learnt from the site. Only a new run without it excludes that.
               - What the other sites' U-Nets have learnt from its weights, and the models that they have already received.

@@ -13,23 +13,24 @@ import org.asyndgan.runtime.setting.SettingsException;
 @ConfigurationProperties(GeneratorProperties.PREFIX)
 public record GeneratorProperties(
         @Flag(
-                        label = "SITE",
-                        value = "Sites allowed to join. On a restart, they are added to the run's existing sites.")
-                @Nullable
-                List<String> sites,
+                label = "SITE",
+                value = "Sites allowed to join. On a restart, they are added to the run's existing sites.")
+        @Nullable
+        List<String> sites,
+
         @Flag(
-                        label = "SITE",
-                        value =
-                                "Sites that the run neither trains with nor waits for while this flag is set. The masks of a site that has joined are still used; erase removes them.")
-                @Nullable
-                List<String> without,
+                label = "SITE",
+                value =
+                        "Sites that the run neither trains with nor waits for while this flag is set. The masks of a site that has joined are still used; erase removes them.")
+        @Nullable
+        List<String> without,
+
         @Flag(
-                        label = "DIR",
-                        value =
-                                "Folder for the generator file, with one subfolder per run. Must be outside the state folder."
-                                        + " Default: results, beside the state folder.")
-                @Nullable
-                String results) {
+                label = "DIR",
+                value = "Folder for the generator file, with one subfolder per run. Must be outside the state folder."
+                        + " Default: results, beside the state folder.")
+        @Nullable
+        String results) {
 
     static final String PREFIX = "asyndgan.generator";
 

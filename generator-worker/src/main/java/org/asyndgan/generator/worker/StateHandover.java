@@ -45,7 +45,7 @@ final class StateHandover implements AutoCloseable {
             LockSupport.parkNanos(PERIOD.toNanos());
         }
         // If this fails, an erasure has just begun, and the generator gives way at its first check.
-        var unused = tryLock(USE, true);
+        var _ = tryLock(USE, true);
     }
 
     /** Whether an erasure waits for the folder. Cheap enough to call at every poll. */

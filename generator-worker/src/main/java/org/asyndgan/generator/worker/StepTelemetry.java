@@ -155,14 +155,16 @@ final class StepTelemetry {
     }
 
     void reportSites(CentralGenerator generator) {
-        generator.siteShares().forEach((site, share) -> telemetry
-                .event(SITE)
-                .with("site", site)
-                .with("pending", generator.openOf(site).size())
-                .with("active", generator.members().get(site).status() == FoldRecord.Status.JOINED ? 1 : 0)
-                .with("planned", share.planned())
-                .with("actual", share.actual())
-                .emit());
+        generator
+                .siteShares()
+                .forEach((site, share) -> telemetry
+                        .event(SITE)
+                        .with("site", site)
+                        .with("pending", generator.openOf(site).size())
+                        .with("active", generator.members().get(site).status() == FoldRecord.Status.JOINED ? 1 : 0)
+                        .with("planned", share.planned())
+                        .with("actual", share.actual())
+                        .emit());
     }
 
     private static double millisSince(long nanos) {

@@ -171,8 +171,9 @@ class DraftSimulation {
         assertThat(generator.style(dark.id).draft())
                 .isEqualTo(generator.style(bright.id).draft());
         assertThat(loop.publishSamples()).isTrue();
-        assertThat(log.samples().all()).hasSize(4).allMatch(sample -> sample.labels()
-                .equals(MASK));
+        assertThat(log.samples().all())
+                .hasSize(4)
+                .allMatch(sample -> sample.labels().equals(MASK));
         assertThat(loop.generatorFile().sites()).containsExactly(bright.id);
     }
 
@@ -397,8 +398,9 @@ class DraftSimulation {
         assertThat(log.of(dark.id).batches.all()).isEmpty();
         assertThat(generator.snapshot(0).tensors().keySet()).noneMatch(name -> name.contains("dark"));
         assertThat(loop.publishSamples()).isTrue();
-        assertThat(log.samples().all()).hasSize(4).allMatch(sample -> sample.labels()
-                .equals(MASK));
+        assertThat(log.samples().all())
+                .hasSize(4)
+                .allMatch(sample -> sample.labels().equals(MASK));
         assertThat(loop.generatorFile().styles()).containsExactly(generator.style(bright.id));
     }
 

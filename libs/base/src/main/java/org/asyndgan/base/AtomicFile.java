@@ -47,10 +47,7 @@ public final class AtomicFile {
     public static void writeWithoutSync(Path target, Writing writing) throws IOException {
         Path folder = target.toAbsolutePath().getParent();
         Path temporary = target.resolveSibling(target.getFileName() + TEMPORARY_SUFFIX);
-        // Early updates of JDK 17 fail to "create" a symbolic link to a folder (JDK-8294193).
-        if (!Files.isDirectory(folder)) {
-            Files.createDirectories(folder);
-        }
+        Files.createDirectories(folder);
         try {
             writing.to(temporary);
             Files.move(temporary, target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);

@@ -20,19 +20,14 @@ public final class FileErrors {
         if (cause instanceof IOException || cause instanceof UncheckedIOException) {
             return reason(cause);
         }
-        if (failure instanceof NoSuchFileException) {
-            return "No such file or folder";
-        } else if (failure instanceof AccessDeniedException) {
-            return "Permission denied";
-        } else if (failure instanceof FileAlreadyExistsException) {
-            return "It already exists and is not a folder";
-        } else if (failure instanceof NotDirectoryException) {
-            return "Not a directory";
-        } else if (failure instanceof DirectoryNotEmptyException) {
-            return "The folder is not empty";
-        } else if (failure instanceof FileSystemException fileSystem && fileSystem.getReason() != null) {
-            return fileSystem.getReason();
-        }
-        return failure.getMessage() == null ? failure.getClass().getSimpleName() : failure.getMessage();
+        return switch (failure) {
+            case NoSuchFileException _ -> "No such file or folder";
+            case AccessDeniedException _ -> "Permission denied";
+            case FileAlreadyExistsException _ -> "It already exists and is not a folder";
+            case NotDirectoryException _ -> "Not a directory";
+            case DirectoryNotEmptyException _ -> "The folder is not empty";
+            case FileSystemException fileSystem when fileSystem.getReason() != null -> fileSystem.getReason();
+            default -> failure.getMessage() == null ? failure.getClass().getSimpleName() : failure.getMessage();
+        };
     }
 }

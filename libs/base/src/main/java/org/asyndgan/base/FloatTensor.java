@@ -200,7 +200,7 @@ public final class FloatTensor {
     public FloatTensor clipped() {
         float[] clipped = new float[values.length];
         for (int i = 0; i < clipped.length; i++) {
-            clipped[i] = Math.max(-1, Math.min(1, values[i]));
+            clipped[i] = Math.clamp(values[i], -1, 1);
         }
         return adopt(clipped, shape);
     }

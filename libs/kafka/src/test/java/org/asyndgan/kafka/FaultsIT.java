@@ -120,8 +120,9 @@ class FaultsIT {
     private static void keytool(String alias, String options) throws Exception {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "keytool").toString()));
-        String all = "-genkeypair -keyalg EC -keystore keys.p12 -storepass %s -alias %s -dname CN=%s %s";
-        command.addAll(List.of(all.formatted(PASSWORD, alias, alias, options).split(" ")));
+        String all = "-genkeypair -keyalg EC -keystore keys.p12 -storepass %s -alias %s -dname CN=%s %s"
+                .formatted(PASSWORD, alias, alias, options);
+        command.addAll(List.of(all.split(" ")));
         assertThat(new ProcessBuilder(command)
                         .directory(folder.toFile())
                         .start()

@@ -1,7 +1,7 @@
 package org.asyndgan.localstack;
 
 import java.util.concurrent.atomic.AtomicReference;
-import org.apache.kafka.common.utils.Exit;
+import org.apache.kafka.common.utils.internals.Exit;
 
 /**
  * Prevents the embedded broker from terminating the JVM.

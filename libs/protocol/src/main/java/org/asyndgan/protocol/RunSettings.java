@@ -48,22 +48,37 @@ import org.asyndgan.nn.network.LearningRate;
  */
 public record RunSettings(
         @Help("Name of the run") String name,
-        @Help("Random seed; in a federation, it does not affect the sites' secrets") long seed,
-        @Help("ASYNC applies gradients as they arrive; SYNC waits for a quorum of sites") FoldMode mode,
-        @Help("Number of generator training steps, including those of the draft") long steps,
-        @Help("Number of images in each batch for a site's discriminator") int batchSize,
+
+        @Help("Random seed; in a federation, it does not affect the sites' secrets")
+        long seed,
+
+        @Help("ASYNC applies gradients as they arrive; SYNC waits for a quorum of sites")
+        FoldMode mode,
+
+        @Help("Number of generator training steps, including those of the draft")
+        long steps,
+
+        @Help("Number of images in each batch for a site's discriminator")
+        int batchSize,
+
         @Help("Learning rate of the generator") double learningRate,
         @Help("Adversarial loss function") AdversarialLoss loss,
-        @Help("How sites are weighted: by number of images (IMAGES) or equally (EQUAL)") SiteWeighting weighting,
+
+        @Help("How sites are weighted: by number of images (IMAGES) or equally (EQUAL)")
+        SiteWeighting weighting,
+
         @Help(
-                        "Number of sites that must be present for training to start and, in sync mode, for each step. 0 means all sites")
-                int quorum,
+                "Number of sites that must be present for training to start and, in sync mode, for each step. 0 means all sites")
+        int quorum,
+
         @Help(
-                        "Seconds to wait for a late site before going on without it. With 0, sync mode waits for ever, and async mode at least 30 seconds")
-                double deadline,
+                "Seconds to wait for a late site before going on without it. With 0, sync mode waits for ever, and async mode at least 30 seconds")
+        double deadline,
+
         @Help(
-                        "A gradient is dropped if the generator has taken more than this many steps since it generated the batch. A higher limit also lets more batches be in flight, which helps on slow links but lowers the generator's learning rate. 0 chooses it from the number of sites")
-                int maxStaleness,
+                "A gradient is dropped if the generator has taken more than this many steps since it generated the batch. A higher limit also lets more batches be in flight, which helps on slow links but lowers the generator's learning rate. 0 chooses it from the number of sites")
+        int maxStaleness,
+
         ImageSettings image,
         DraftSettings draft,
         GeneratorSettings generator,
@@ -516,41 +531,65 @@ public record RunSettings(
     /** The images and masks that the networks see. */
     public record ImageSettings(
             @Help(
-                            "Width and height of the images in training, in pixels. An image that is not square is padded, and the padding is removed on export")
-                    int size,
+                    "Width and height of the images in training, in pixels. An image that is not square is padded, and the padding is removed on export")
+            int size,
+
             @Help(
-                            "Side of the patches on which the generator is trained, in pixels. The kind TRANSPOSED is trained on whole images instead")
-                    int patch,
+                    "Side of the patches on which the generator is trained, in pixels. The kind TRANSPOSED is trained on whole images instead")
+            int patch,
+
             @Help("Channel names, each with an optional normalisation: grey, R,G,B, T1,T2 or CT:-160..240")
-                    List<String> channels,
-            @Help("Pixel values in the label files, one per class, background first") List<Integer> labels,
-            @Help("Names of the classes, in the order of the label values") List<String> classNames,
-            @Help("Unions of label values that are also scored, such as core=1+3") List<String> regions,
+            List<String> channels,
+
+            @Help("Pixel values in the label files, one per class, background first")
+            List<Integer> labels,
+
+            @Help("Names of the classes, in the order of the label values")
+            List<String> classNames,
+
+            @Help("Unions of label values that are also scored, such as core=1+3")
+            List<String> regions,
+
             @Help(
-                            "Mean and deviation of each class's size, place and intensity at the sites, with which a hospital's data and predicted masks are compared")
-                    List<String> classProfiles,
-            @Help("Plane in which volumes are sliced; NONE for pictures") Plane plane,
+                    "Mean and deviation of each class's size, place and intensity at the sites, with which a hospital's data and predicted masks are compared")
+            List<String> classProfiles,
+
+            @Help("Plane in which volumes are sliced; NONE for pictures")
+            Plane plane,
+
             @Help(
-                            "Size of one pixel in training: in mm for volumes, and in the original's pixels for pictures. With 0, image.fit decides")
-                    double spacing,
+                    "Size of one pixel in training: in mm for volumes, and in the original's pixels for pictures. With 0, image.fit decides")
+            double spacing,
+
             @Help(
-                            "Distance between the slices of synthetic volumes, in mm. If it is set, the sites share the order of their slices. With 0, the data set consists of unrelated slices")
-                    double sliceSpacing,
+                    "Distance between the slices of synthetic volumes, in mm. If it is set, the sites share the order of their slices. With 0, the data set consists of unrelated slices")
+            double sliceSpacing,
+
             @Help(
-                            "Extent of the real volumes across their slices, in mm, with which the scans to segment are compared. 0 means unknown")
-                    double length,
+                    "Extent of the real volumes across their slices, in mm, with which the scans to segment are compared. 0 means unknown")
+            double length,
+
             @Help(
-                            "Gives the generator the outline of the body in each slice. The sites then share these outlines along with their labels")
-                    boolean body,
+                    "Gives the generator the outline of the body in each slice. The sites then share these outlines along with their labels")
+            boolean body,
+
             @Help(
-                            "Also learns the background from cases in which it contains classes that the site did not label. This is needed if no site labels every class")
-                    boolean mixedBackground,
-            @Help("Without a spacing, RESIZE scales whole pictures and CROP extracts patches") Fit fit,
-            @Help("Length of the shorter side before cropping, in pixels; 0 keeps the original size") int loadSize,
+                    "Also learns the background from cases in which it contains classes that the site did not label. This is needed if no site labels every class")
+            boolean mixedBackground,
+
+            @Help("Without a spacing, RESIZE scales whole pictures and CROP extracts patches")
+            Fit fit,
+
+            @Help("Length of the shorter side before cropping, in pixels; 0 keeps the original size")
+            int loadSize,
+
             @Help(
-                            "Typical size of the real pictures in pixels: their longer side with RESIZE, and their shorter side with CROP. 0 means unknown")
-                    int sourceSize,
-            @Help("Flips and rotations applied to the training samples") Augmentation symmetry,
+                    "Typical size of the real pictures in pixels: their longer side with RESIZE, and their shorter side with CROP. 0 means unknown")
+            int sourceSize,
+
+            @Help("Flips and rotations applied to the training samples")
+            Augmentation symmetry,
+
             @Help("Number of random crops per image") int views) {
 
         public ImageSettings {
@@ -618,19 +657,24 @@ public record RunSettings(
 
     /** Settings of the sites' denoisers and of the centre's draft network, which have the same architecture. */
     public record DraftSettings(
-            @Help("Maximum width and height of the draft in pixels, a multiple of 16") int size,
+            @Help("Maximum width and height of the draft in pixels, a multiple of 16")
+            int size,
+
             @Help(
-                            "SHA-256 checksum of the pre-trained weights from which the denoisers and the draft network start. Every party's build must have these weights")
-                    String pretrained,
+                    "SHA-256 checksum of the pre-trained weights from which the denoisers and the draft network start. Every party's build must have these weights")
+            String pretrained,
+
             @Help(
-                            "How many of the run's steps train the draft network; the rest train the refiner. 0 means a sixth of them")
-                    long steps,
+                    "How many of the run's steps train the draft network; the rest train the refiner. 0 means a sixth of them")
+            long steps,
+
             @Help(
-                            "Maximum number of steps for which each site trains each half of its denoiser. A site takes at most 50 per patient. 0 means as many as the draft has")
-                    long siteSteps,
+                    "Maximum number of steps for which each site trains each half of its denoiser. A site takes at most 50 per patient. 0 means as many as the draft has")
+            long siteSteps,
+
             @Help(
-                            "Skips the sites' check that their denoisers' images show their masks. The data set may then be useless, so this is for trying out a set-up with few steps. Except in a local run, each site must allow it")
-                    boolean unchecked) {
+                    "Skips the sites' check that their denoisers' images show their masks. The data set may then be useless, so this is for trying out a set-up with few steps. Except in a local run, each site must allow it")
+            boolean unchecked) {
 
         public DraftSettings {
             requireRange("draft.size", size, DRAFT_SIZE_MULTIPLE, 256);
@@ -645,23 +689,37 @@ public record RunSettings(
 
     /** Settings of the central generator and the synthetic data set. */
     public record GeneratorSettings(
-            @Help("Number of feature maps in the generator's first convolution") int width,
-            @Help("Number of the refiner's layers, or of another generator's residual blocks") int blocks,
+            @Help("Number of feature maps in the generator's first convolution")
+            int width,
+
+            @Help("Number of the refiner's layers, or of another generator's residual blocks")
+            int blocks,
+
             @Help("Dropout rate in the generator's blocks") double dropout,
+
             @Help(
-                            "Generator architecture: REFINER refines a draft, DIRECT needs none, and TRANSPOSED is the network of the paper")
-                    GeneratorKind kind,
+                    "Generator architecture: REFINER refines a draft, DIRECT needs none, and TRANSPOSED is the network of the paper")
+            GeneratorKind kind,
+
             @Help("Gives the refiner the mask, so that it can restore classes that are too thin for the draft")
-                    boolean seesMask,
-            @Help("Length of the site embedding given to the generator; 0 disables it, as in the paper") int siteCode,
-            @Help("Decay of the weight average (EMA) used to generate the data set; 0 disables it") double averaging,
+            boolean seesMask,
+
+            @Help("Length of the site embedding given to the generator; 0 disables it, as in the paper")
+            int siteCode,
+
+            @Help("Decay of the weight average (EMA) used to generate the data set; 0 disables it")
+            double averaging,
+
             @Help(
-                            "Number of pictures or slices in the synthetic data set. 0 means four per real mask, or one with generator.kind TRANSPOSED, up to 50,000")
-                    int samples,
-            @Help("Publish the patients' own masks in the data set, instead of new ones") boolean realMasks,
+                    "Number of pictures or slices in the synthetic data set. 0 means four per real mask, or one with generator.kind TRANSPOSED, up to 50,000")
+            int samples,
+
+            @Help("Publish the patients' own masks in the data set, instead of new ones")
+            boolean realMasks,
+
             @Help(
-                            "Label values of the classes that new masks treat as organs; the others are lesions. By default they are found from the masks. 0 means that there are no organs")
-                    List<Integer> organs) {
+                    "Label values of the classes that new masks treat as organs; the others are lesions. By default they are found from the masks. 0 means that there are no organs")
+            List<Integer> organs) {
 
         public GeneratorSettings {
             organs = List.copyOf(organs);
@@ -676,15 +734,24 @@ public record RunSettings(
 
     /** Settings shared by all sites' discriminators. */
     public record DiscriminatorSettings(
-            @Help("Discriminator architecture and output type") DiscriminatorKind kind,
-            @Help("Number of feature maps in the discriminator's first convolution") int width,
-            @Help("Number of strided convolutions in a PATCH discriminator") int layers,
-            @Help("Learning rate of the discriminators; sites use at least 0.0001") double learningRate,
+            @Help("Discriminator architecture and output type")
+            DiscriminatorKind kind,
+
+            @Help("Number of feature maps in the discriminator's first convolution")
+            int width,
+
+            @Help("Number of strided convolutions in a PATCH discriminator")
+            int layers,
+
+            @Help("Learning rate of the discriminators; sites use at least 0.0001")
+            double learningRate,
+
             @Help("Augment all discriminator inputs to reduce overfitting; sites insist on it for small images")
-                    boolean augmented,
+            boolean augmented,
+
             @Help(
-                            "Training images of all sites, or the number of sites if they are weighted equally. From this a site knows its share of an async run, over which its learning rate decays. With 0 it expects to answer in every step")
-                    int totalWeight) {
+                    "Training images of all sites, or the number of sites if they are weighted equally. From this a site knows its share of an async run, over which its learning rate decays. With 0 it expects to answer in every step")
+            int totalWeight) {
 
         public DiscriminatorSettings {
             requireRange("discriminator.width", width, 1, 256);
@@ -697,17 +764,25 @@ public record RunSettings(
     /** Settings of the U-Net trained on the synthetic data set, and of the baseline U-Nets. */
     public record SegmentationSettings(
             @Help("Number of U-Net training steps") long steps,
+
             @Help(
-                            "Number of rounds in which the sites that agree fine-tune the U-Net. With 0 it is not sent to the sites at all, and the data set stays unvalidated")
-                    int rounds,
-            @Help("Number of samples per U-Net training step") int batchSize,
-            @Help("Number of feature maps in the U-Net's top level") int width,
+                    "Number of rounds in which the sites that agree fine-tune the U-Net. With 0 it is not sent to the sites at all, and the data set stays unvalidated")
+            int rounds,
+
+            @Help("Number of samples per U-Net training step")
+            int batchSize,
+
+            @Help("Number of feature maps in the U-Net's top level")
+            int width,
+
             @Help(
-                            "Number of downsampling stages in the U-Net, after those that bring the image down to at most 96 pixels")
-                    int depth,
+                    "Number of downsampling stages in the U-Net, after those that bring the image down to at most 96 pixels")
+            int depth,
+
             @Help("Learning rate of the U-Net") double learningRate,
+
             @Help("U-Net augmentation: strong, none, or a list like rotate=15@0.2,gamma=0.25@0.5")
-                    String augmentation) {
+            String augmentation) {
 
         public SegmentationSettings {
             requireRange("segmentation.steps", steps, 1, MAX_STEPS);

@@ -35,11 +35,7 @@ class RunSettingsTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            quoteCharacter = '~',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
             {"sendRealScores": true}           | A run has no setting 'sendRealScores'
             {"image": null}                    | A run has no setting 'image'
             {"a\\nb": 1}                       | A run has no setting 'a?b'
@@ -96,8 +92,7 @@ class RunSettingsTest {
 
     @Test
     void readsChannelsClassNamesAndRegions() {
-        RunSettings run = RunSettings.fromJson(
-                """
+        RunSettings run = RunSettings.fromJson("""
                 {"image": {"channels": ["CT", "PET"], "labels": [0, 1, 4], "classNames": ["air", "Ödem", "left lung"],
                            "regions": ["both=1+4"], "body": true}}""");
 

@@ -52,7 +52,7 @@ public final class StopSignal implements AutoCloseable {
 
     private void await(CountDownLatch latch, Duration timeout) {
         try {
-            boolean unused = latch.await(timeout.toNanos(), TimeUnit.NANOSECONDS);
+            var _ = latch.await(timeout.toNanos(), TimeUnit.NANOSECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             request("its thread was interrupted");

@@ -126,7 +126,7 @@ public final class Worker {
         }
 
         private void stopWithParent() {
-            var unused = ProcessHandle.current()
+            var _ = ProcessHandle.current()
                     .parent()
                     .map(ProcessHandle::onExit)
                     .orElse(CompletableFuture.completedFuture(null))

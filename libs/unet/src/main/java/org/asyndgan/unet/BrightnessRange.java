@@ -44,8 +44,9 @@ public record BrightnessRange(List<Double> min, List<Double> max) {
 
     /** Whether any channel of an image [C, H, W] in [−1, 1] lies clearly outside its range. */
     public boolean excludes(FloatTensor image) {
-        return IntStream.range(0, image.dim(0)).anyMatch(channel -> mean(image, channel).stream()
-                .anyMatch(mean -> mean < min.get(channel) - MARGIN || mean > max.get(channel) + MARGIN));
+        return IntStream.range(0, image.dim(0))
+                .anyMatch(channel -> mean(image, channel).stream()
+                        .anyMatch(mean -> mean < min.get(channel) - MARGIN || mean > max.get(channel) + MARGIN));
     }
 
     private static OptionalDouble mean(FloatTensor image, int channel) {

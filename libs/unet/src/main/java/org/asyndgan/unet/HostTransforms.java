@@ -114,7 +114,7 @@ final class HostTransforms implements SampleTransforms {
         float[] line = new float[length];
         for (int at = 0; at < length; at++) {
             for (int k = 0; k < kernel.length; k++) {
-                int from = Math.max(0, Math.min(length - 1, at + k - radius));
+                int from = Math.clamp(at + k - radius, 0, length - 1);
                 line[at] += (float) kernel[k] * values[begin + from * stride];
             }
         }

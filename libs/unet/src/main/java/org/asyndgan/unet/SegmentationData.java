@@ -59,8 +59,11 @@ public record SegmentationData(
                             CaseMemory.of(used(site, toTrainOn), run.dataset()).reading())
                     .require();
         }
-        return collect(run, sites, toTrainOn, site -> new CaseCache(folder.resolve(site.name()))
-                .load(site, run.classTable(), settings(run)));
+        return collect(
+                run,
+                sites,
+                toTrainOn,
+                site -> new CaseCache(folder.resolve(site.name())).load(site, run.classTable(), settings(run)));
     }
 
     private static DatasetSettings settings(RunSettings run) {

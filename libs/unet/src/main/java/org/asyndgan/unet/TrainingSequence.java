@@ -62,9 +62,10 @@ final class TrainingSequence {
                         .map(i -> PackedLabels.of(samples.get(i).labels()).foregroundClasses())
                         .toList(),
                 (group, found) -> IntStream.range(0, group.size())
-                        .forEach(i -> found.get(i).stream().forEach(k -> samplesByClass
-                                .computeIfAbsent(k, first -> new ArrayList<>())
-                                .add(group.get(i)))));
+                        .forEach(i -> found.get(i).stream()
+                                .forEach(k -> samplesByClass
+                                        .computeIfAbsent(k, first -> new ArrayList<>())
+                                        .add(group.get(i)))));
         this.classes = List.copyOf(samplesByClass.keySet());
         this.side = BodyWindow.side(
                 run,

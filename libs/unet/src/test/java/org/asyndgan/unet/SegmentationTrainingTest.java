@@ -87,8 +87,9 @@ class SegmentationTrainingTest {
     /** Returns the brightness of each sample of a whole training, in order. */
     private static List<Float> shown(Consumer<SegmentationTraining> setSamples) {
         List<Float> shown = new ArrayList<>();
-        var network = new WatchedNetwork(new LinearNetwork(1, 2, 0, 0), input -> IntStream.range(0, input.dim(0))
-                .forEach(row -> shown.add(input.at(row * 4))));
+        var network = new WatchedNetwork(
+                new LinearNetwork(1, 2, 0, 0),
+                input -> IntStream.range(0, input.dim(0)).forEach(row -> shown.add(input.at(row * 4))));
         var training = new SegmentationTraining(RUN, List.of(), network, Momentum::new);
         setSamples.accept(training);
         finish(training);
@@ -117,8 +118,10 @@ class SegmentationTrainingTest {
     @Test
     void showsRareForegroundInAtLeastAThirdOfTheSamples() {
         Map<Float, Integer> shown = new TreeMap<>();
-        var network = new WatchedNetwork(new LinearNetwork(1, 2, 0, 0), input -> IntStream.range(0, input.dim(0))
-                .forEach(row -> shown.merge(input.at(row * 4), 1, Integer::sum)));
+        var network = new WatchedNetwork(
+                new LinearNetwork(1, 2, 0, 0),
+                input -> IntStream.range(0, input.dim(0))
+                        .forEach(row -> shown.merge(input.at(row * 4), 1, Integer::sum)));
         var training = new SegmentationTraining(RUN, List.of(), network, Momentum::new);
         var healthy = new TrainingSample(FloatTensor.zeros(1, 2, 2), LabelMap.of(2, 2, 2, new byte[4]));
         List<TrainingSample> samples = new ArrayList<>(Collections.nCopies(47, healthy));
@@ -134,8 +137,9 @@ class SegmentationTrainingTest {
     @Test
     void padsWholeImagesForTheUNetAndPredictsWithoutThePadding() {
         List<FloatTensor> shown = new ArrayList<>();
-        var network = new WatchedNetwork(new LinearNetwork(1, 2, 0, 0), input -> IntStream.range(0, input.dim(0))
-                .forEach(row -> shown.add(input.row(row))));
+        var network = new WatchedNetwork(
+                new LinearNetwork(1, 2, 0, 0),
+                input -> IntStream.range(0, input.dim(0)).forEach(row -> shown.add(input.row(row))));
         RunSettings run = RUN.with(Map.of("image.size", 104, "segmentation.steps", 15));
         var training = new SegmentationTraining(run, List.of(), network, Momentum::new);
         LabelMap mask = LabelMap.generate(104, 104, 2, p -> p == 9000 ? 1 : 0);

@@ -153,14 +153,13 @@ public final class Comparison {
             List<TrainingSample> synthetic,
             LongConsumer steps,
             Function<SegmentationTraining, T> result) {
-        Optional<float[]> weights =
-                switch (set.kind()) {
-                    case BOTH ->
-                        Optional.of(finishedWeights.computeIfAbsent(
-                                validationSites(set), sites -> pretrain(set, synthetic, steps)));
-                    case ADAPTED -> Optional.of(start.orElseThrow().toArray());
-                    default -> Optional.empty();
-                };
+        Optional<float[]> weights = switch (set.kind()) {
+            case BOTH ->
+                Optional.of(finishedWeights.computeIfAbsent(
+                        validationSites(set), sites -> pretrain(set, synthetic, steps)));
+            case ADAPTED -> Optional.of(start.orElseThrow().toArray());
+            default -> Optional.empty();
+        };
         RunSettings own = weights.isEmpty()
                 ? run
                 : run.with(Map.of(

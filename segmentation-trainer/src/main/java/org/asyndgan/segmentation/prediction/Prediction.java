@@ -134,9 +134,11 @@ public record Prediction(
                     Optional<String> failure = segment(cases.get(i), run, scan -> {
                         check(scan, run, warnings);
                         LabelMap mask = segmenter.predict(scan, part -> progress.accept(before + part, cases.size()));
-                        differences.of(scan, mask).forEach(warning -> casesByWarning
-                                .computeIfAbsent(warning, first -> new ArrayList<>())
-                                .add(mask(scan.files()).toString()));
+                        differences
+                                .of(scan, mask)
+                                .forEach(warning -> casesByWarning
+                                        .computeIfAbsent(warning, first -> new ArrayList<>())
+                                        .add(mask(scan.files()).toString()));
                         write(scan, mask, legend, id, staging);
                     });
                     if (failure.isPresent()) {
@@ -520,7 +522,7 @@ public record Prediction(
             }
         }
         ancestors.remove(folder.toRealPath());
-        return entries;
+        return List.copyOf(entries);
     }
 
     private boolean isOut(Path folder) throws IOException {

@@ -12,10 +12,10 @@ import org.asyndgan.runtime.setting.Flag;
 @ConfigurationProperties(SegmenterProperties.PREFIX)
 public record SegmenterProperties(
         @Flag("Minutes to wait for the sites in each round, before going on without the late ones.")
-                @Bindable(defaultValue = "360")
-                @Min(1)
-                @Max(SegmenterProperties.MAX_ROUND_MINUTES)
-                int roundMinutes) {
+        @Bindable(defaultValue = "360")
+        @Min(1)
+        @Max(SegmenterProperties.MAX_ROUND_MINUTES)
+        int roundMinutes) {
 
     /** Two days, which is well below the time after which a site gives up waiting. */
     public static final int MAX_ROUND_MINUTES = 2880;

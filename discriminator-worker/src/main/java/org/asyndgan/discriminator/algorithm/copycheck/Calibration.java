@@ -40,8 +40,8 @@ record Calibration(double copyThreshold, double resemblanceThreshold, double mat
         int last = sorted.length - 1;
         long matches = Arrays.stream(sorted).filter(value -> value >= MATCH).count();
         return new Calibration(
-                Math.min(CopyFinder.MAX_THRESHOLD, Math.max(MIN_COPY_THRESHOLD, sorted[last] + margin)),
-                Math.min(MATCH, Math.max(MIN_RESEMBLANCE, sorted[last * 9 / 10])),
+                Math.clamp(sorted[last] + margin, MIN_COPY_THRESHOLD, CopyFinder.MAX_THRESHOLD),
+                Math.clamp(sorted[last * 9 / 10], MIN_RESEMBLANCE, MATCH),
                 Math.min(MAX_MATCH_RATE, wilsonUpperBound((double) matches, sorted.length)));
     }
 

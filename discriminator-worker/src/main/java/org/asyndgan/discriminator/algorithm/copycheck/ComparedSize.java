@@ -49,6 +49,6 @@ record ComparedSize(int size, int patch) {
     int shiftToCell(int pixel) {
         int start = nearestCell(pixel) * size / cells();
         int shift = Math.round((float) (start - pixel) * GreyGrid.SIDE / patch);
-        return Math.max(-GreyGrid.MAX_SHIFT, Math.min(GreyGrid.MAX_SHIFT, shift));
+        return Math.clamp(shift, -GreyGrid.MAX_SHIFT, GreyGrid.MAX_SHIFT);
     }
 }

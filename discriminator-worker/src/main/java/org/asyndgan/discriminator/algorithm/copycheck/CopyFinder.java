@@ -134,7 +134,8 @@ public final class CopyFinder {
         TrainingSample real = index.real(use.mask(), frame.place(use, Dihedral.IDENTITY));
         return index.channels().stream()
                 .collect(Collectors.toMap(
-                        channel -> channel, channel -> index.matches(real, use, channel, withoutPatients).stream()
+                        channel -> channel,
+                        channel -> index.matches(real, use, channel, withoutPatients).stream()
                                 .mapToDouble(Match::correlation)
                                 .max()
                                 .orElse(0)));

@@ -91,7 +91,7 @@ final class GreyGrid {
 
     /** Clamps a row or column index to the grid. */
     private static int inside(int index) {
-        return Math.max(0, Math.min(SIDE - 1, index));
+        return Math.clamp(index, 0, SIDE - 1);
     }
 
     /** Returns the {@link #shifted} image as a grid, which can be shifted again. */

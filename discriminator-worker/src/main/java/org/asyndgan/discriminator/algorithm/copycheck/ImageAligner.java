@@ -71,6 +71,6 @@ final class ImageAligner {
     private static float vertex(double before, double centre, double after) {
         double curvature = 2 * centre - before - after;
         double position = curvature == 0 ? 0 : (after - before) / (2 * curvature);
-        return (float) Math.max(-MAX_FRACTION, Math.min(MAX_FRACTION, position));
+        return (float) Math.clamp(position, -MAX_FRACTION, MAX_FRACTION);
     }
 }

@@ -171,7 +171,7 @@ final class ImageDetail {
     private double correlation(GreyGrid image, float[] aligned) {
         float[] other = product(weights, beyondMask(aligned));
         double excess = (grain(image, other) - ownGrain) / Math.max(MIN_SMOOTHNESS, 1 - ownGrain);
-        double noiseShare = Math.max(0, Math.min(MAX_NOISE, excess));
+        double noiseShare = Math.clamp(excess, 0, MAX_NOISE);
         return Math.min(1, Math.abs(dot(detail, normalised(other))) / Math.sqrt(1 - noiseShare));
     }
 
@@ -292,7 +292,7 @@ final class ImageDetail {
     }
 
     private static int inside(int index, int side) {
-        return Math.max(0, Math.min(side - 1, index));
+        return Math.clamp(index, 0, side - 1);
     }
 
     /** The middle of the rows or columns that {@link GreyGrid#of} averages. */

@@ -76,7 +76,7 @@ public final class SiteRounds implements AutoCloseable {
      * Does one unit of work, or waits briefly for a network.
      *
      * @return 0 if the site had nothing to do
-     * @throws CodedException ADG-303 if a U-Net diverges
+     * @throws org.asyndgan.base.CodedException ADG-303 if a U-Net diverges
      */
     public int pollOnce() {
         if (own.isPresent()) {

@@ -333,8 +333,9 @@ class CopyCheckTest {
         assertThat(new DatasetCopyFinder(pictures, site).findCopy(stretched.apply(3)))
                 .isEmpty();
         assertThat(search.findCopy(stretched.apply(3)).map(CopyAlarm::image)).hasValue(3);
-        assertThat(IntStream.range(100, 200).filter(texture -> search.findCopy(stretched.apply(texture))
-                        .isPresent()))
+        assertThat(IntStream.range(100, 200)
+                        .filter(texture ->
+                                search.findCopy(stretched.apply(texture)).isPresent()))
                 .isEmpty();
     }
 
@@ -347,9 +348,10 @@ class CopyCheckTest {
                 run, SiteDataset.load(folder, run.classTable(), run.dataset()), SimulatedSecret.of(1, TinySite.MERCY));
         var search = new DatasetCopyFinder(run, masks);
 
-        assertThat(masks.ids()).allSatisfy(id -> assertThat(
-                        search.findCopy(masks.clearedSample(id)).map(CopyAlarm::threshold))
-                .hasValueSatisfying(threshold -> assertThat(threshold).isLessThan(0.7)));
+        assertThat(masks.ids())
+                .allSatisfy(id -> assertThat(
+                                search.findCopy(masks.clearedSample(id)).map(CopyAlarm::threshold))
+                        .hasValueSatisfying(threshold -> assertThat(threshold).isLessThan(0.7)));
     }
 
     /** A square of 13 x 13 pixels with a random texture, on black. */

@@ -117,7 +117,7 @@ final class CheckedMasks {
             int followed = pool.get(random.nextInt(pool.size()));
             mask = model.apply(followed, (long) number * SPARE_ATTEMPTS + tried.size());
             tried.add(new Attempt(followed, check.applyWithBody(mask, followed)));
-        } while (!tried.get(tried.size() - 1).result().faults().isEmpty() && tried.size() < SPARE_ATTEMPTS);
+        } while (!tried.getLast().result().faults().isEmpty() && tried.size() < SPARE_ATTEMPTS);
         return new Search(tried, mask);
     }
 

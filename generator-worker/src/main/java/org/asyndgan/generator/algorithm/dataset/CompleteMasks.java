@@ -66,10 +66,11 @@ final class CompleteMasks {
             }
         }
         BitSet enclosing = new BitSet();
-        classes.stream().forEach(k -> IntStream.range(run.classLayout().firstLabelled(), run.classes())
-                .filter(other ->
-                        2 * contacts[k][other] > Arrays.stream(contacts[k]).sum())
-                .forEach(enclosing::set));
+        classes.stream()
+                .forEach(k -> IntStream.range(run.classLayout().firstLabelled(), run.classes())
+                        .filter(other -> 2 * contacts[k][other]
+                                > Arrays.stream(contacts[k]).sum())
+                        .forEach(enclosing::set));
         return enclosing;
     }
 

@@ -100,9 +100,11 @@ public final class DatasetPlanner {
             }
             var model = reporting(
                     layout, () -> new FramedMaskModel(layout.real().all(), sizes(layout), run, Set.of(), seed()));
-            return unchecked(layout, i -> model.sample(layout.chosen().get(i), i)
-                    .map(slice ->
-                            slice.mapped(k -> Math.min(k, run.classLayout().firstLabelled() - 1))));
+            return unchecked(
+                    layout,
+                    i -> model.sample(layout.chosen().get(i), i)
+                            .map(slice -> slice.mapped(
+                                    k -> Math.min(k, run.classLayout().firstLabelled() - 1))));
         }
     }
 

@@ -161,7 +161,7 @@ public record FurtherCases(GeneratorFile file, Optional<Style> style, Seed seed)
     private static CaseMask centred(CaseMask mask, MaskFolder.Fitted own) {
         int first = (mask.depth() - own.depth()) / 2;
         return new CaseMask(own.places().stream()
-                .map(z -> mask.packed().get(Math.max(0, Math.min(mask.depth() - 1, first + z))))
+                .map(z -> mask.packed().get(Math.clamp(first + z, 0, mask.depth() - 1)))
                 .toList());
     }
 

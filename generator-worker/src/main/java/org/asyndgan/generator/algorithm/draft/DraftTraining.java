@@ -367,10 +367,12 @@ public final class DraftTraining {
             own.open.values().forEach(samples::addAll);
             samples.addAll(own.buffer);
             if (!samples.isEmpty()) {
-                tensors.put(PREFIX + "images." + site, () -> NoisySample.stack(samples, NoisySample::image)
-                        .toArray());
-                tensors.put(PREFIX + "denoised." + site, () -> NoisySample.stack(samples, NoisySample::denoised)
-                        .toArray());
+                tensors.put(
+                        PREFIX + "images." + site,
+                        () -> NoisySample.stack(samples, NoisySample::image).toArray());
+                tensors.put(
+                        PREFIX + "denoised." + site,
+                        () -> NoisySample.stack(samples, NoisySample::denoised).toArray());
             }
             summaries.add(new SiteSummary(
                     site,

@@ -67,24 +67,21 @@ public final class FoldPlanner {
     public void take(Arrival arrival) {
         SiteId site = arrival.site();
         isIdle = false;
-        if (arrival instanceof Arrival.Answered answered) {
-            answers.takeAnswer(answered.answer(), answered.offset());
-        } else if (arrival instanceof Arrival.Presented presented) {
-            budgets.count(site, Source.MANIFESTS, presented.offset());
-            budgets.clearFaults(site, Source.MANIFESTS);
-            membership.takeManifest(site, presented.manifest());
-        } else if (arrival instanceof Arrival.Shared shared) {
-            budgets.countMask(site, shared.mask().packedBytes(), shared.offset());
-            budgets.clearFaults(site, Source.MASKS);
-            generator.masks().add(shared.mask(), shared.offset());
-        } else if (arrival instanceof Arrival.Unreadable record) {
-            answers.takeUnreadable(record);
-        } else if (arrival instanceof Arrival.Deleted deleted) {
-            answers.takeDeleted(deleted);
-        } else if (arrival instanceof Arrival.Revoked revocation) {
-            membership.takeRevocation(revocation);
-        } else {
-            throw new IllegalArgumentException("Unknown kind of arrival: " + arrival.getClass());
+        switch (arrival) {
+            case Arrival.Answered answered -> answers.takeAnswer(answered.answer(), answered.offset());
+            case Arrival.Presented presented -> {
+                budgets.count(site, Source.MANIFESTS, presented.offset());
+                budgets.clearFaults(site, Source.MANIFESTS);
+                membership.takeManifest(site, presented.manifest());
+            }
+            case Arrival.Shared shared -> {
+                budgets.countMask(site, shared.mask().packedBytes(), shared.offset());
+                budgets.clearFaults(site, Source.MASKS);
+                generator.masks().add(shared.mask(), shared.offset());
+            }
+            case Arrival.Unreadable record -> answers.takeUnreadable(record);
+            case Arrival.Deleted deleted -> answers.takeDeleted(deleted);
+            case Arrival.Revoked revocation -> membership.takeRevocation(revocation);
         }
     }
 
@@ -217,7 +214,7 @@ public final class FoldPlanner {
     /** The sites whose masks or answers are missing for the next step. */
     public Set<SiteId> awaited() {
         if (generator.isFinished()) {
-            return Set.of();
+            return new TreeSet<>();
         }
         if (generator.version().step() == 0 && membership.expected().isEmpty()) {
             return membership.aboutToJoin();

@@ -46,7 +46,7 @@ record MedianNormClipper(double median, int sites) {
         }
         double maxNorm = Math.min(MAX_CAP, (sites - 1) / 2.0) * median;
         double level = level(recentNorms);
-        return Math.min(maxNorm / norm, level == 0 ? 1 : Math.min(MAX_FACTOR, Math.max(1, median / level)));
+        return Math.min(maxNorm / norm, level == 0 ? 1 : Math.clamp(median / level, 1, MAX_FACTOR));
     }
 
     /** A patch without annotated pixels has no gradient, and does not count. */

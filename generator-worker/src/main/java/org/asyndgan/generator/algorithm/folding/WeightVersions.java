@@ -31,6 +31,7 @@ final class WeightVersions {
     }
 
     /** Frees all versions except those of the given steps and the current one. */
+    @SuppressWarnings("ReferenceEquality") // each vector is freed on its own
     void keep(Set<Long> steps) {
         StoredVector current = current();
         byStep.entrySet().removeIf(version -> {

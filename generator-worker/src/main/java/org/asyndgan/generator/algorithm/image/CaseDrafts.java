@@ -81,7 +81,7 @@ final class CaseDrafts {
         if (shown.isEmpty()) {
             return shown;
         }
-        Set<Integer> chosen = new TreeSet<>(List.of(shown.get(0), shown.get(shown.size() - 1)));
+        Set<Integer> chosen = new TreeSet<>(List.of(shown.get(0), shown.getLast()));
         chosen.addAll(Resize.slices(shown, 1, stride, z -> mask.packed().get(z).foregroundClasses()));
         return List.copyOf(chosen);
     }

@@ -380,8 +380,10 @@ public final class MaskLibrary {
     private Map<Long, Map<Integer, Integer>> slotsByVolume(SiteId site) {
         Map<Long, Map<Integer, Integer>> volumes = new TreeMap<>();
         for (int slot : of(site).inUse) {
-            header(slot).slice().ifPresent(slice -> volumes.computeIfAbsent(slice.volume(), first -> new TreeMap<>())
-                    .put(slice.index(), slot));
+            header(slot)
+                    .slice()
+                    .ifPresent(slice -> volumes.computeIfAbsent(slice.volume(), first -> new TreeMap<>())
+                            .put(slice.index(), slot));
         }
         return volumes;
     }

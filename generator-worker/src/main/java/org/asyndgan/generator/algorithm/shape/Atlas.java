@@ -87,10 +87,12 @@ final class Atlas {
         double[] min = {0, 0, 0};
         double[] max = {1, 0, 0};
         IntStream.range(isVolume ? 0 : 1, 3).forEach(axis -> {
-            double start = Statistics.median(having(members, k), one -> one.pose()
-                    .moved(axis, one.maps().get(k).grid.min(axis), mean));
-            double end = Statistics.median(having(members, k), one -> one.pose()
-                    .moved(axis, one.maps().get(k).grid.max(axis), mean));
+            double start = Statistics.median(
+                    having(members, k),
+                    one -> one.pose().moved(axis, one.maps().get(k).grid.min(axis), mean));
+            double end = Statistics.median(
+                    having(members, k),
+                    one -> one.pose().moved(axis, one.maps().get(k).grid.max(axis), mean));
             min[axis] = Math.floor(start - MARGIN * (end - start));
             max[axis] = Math.ceil(end + MARGIN * (end - start));
         });

@@ -71,7 +71,7 @@ final class Blend implements Canvas.Shape {
         this.volume = parts.stream().mapToInt(Part::volume).sum();
         Pose size = proportions(donors.get(0), donors.get(1), isVolume);
         // Lesions follow the anatomy, so their directions are not uniform.
-        double angle = donors.get(donors.size() - 1).axes.angle();
+        double angle = donors.getLast().axes.angle();
         this.axes = Axes.of(size, angle + random.nextDouble(-MAX_TURN, MAX_TURN));
         this.grid = gridFor(size, isVolume);
         Seed mirrors = new Seed(random.nextLong());

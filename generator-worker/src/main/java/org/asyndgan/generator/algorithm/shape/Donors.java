@@ -78,9 +78,7 @@ final class Donors {
             pool.cases += own.isEmpty() ? 0 : 1;
             for (Piece piece : spanning(own)) {
                 Pose host = Canvas.reference(organs, hosts[piece.host]);
-                pool.positions
-                        .computeIfAbsent(piece.host, unused -> new Positions())
-                        .add(index, piece, host);
+                pool.positions.computeIfAbsent(piece.host, _ -> new Positions()).add(index, piece, host);
                 if (hasRoom) {
                     store(pool, index, piece);
                 }

@@ -44,9 +44,8 @@ public final class MaskCheck {
                 "real outlines traced",
                 sources,
                 index -> Outline.byClass(cases.get(index), run),
-                (index, ofCase) ->
-                        ofCase.forEach((k, outline) -> outlines.computeIfAbsent(k, unused -> new LinkedHashMap<>())
-                                .put(index, outline)));
+                (index, ofCase) -> ofCase.forEach((k, outline) ->
+                        outlines.computeIfAbsent(k, _ -> new LinkedHashMap<>()).put(index, outline)));
         outlines.forEach((k, real) -> byClass.put(k, new Plausibility(real)));
     }
 

@@ -88,8 +88,7 @@ public final class MaskModel {
         this.donors = new Donors(anatomy);
         double voxels = IntStream.of(depths).average().orElseThrow()
                 * cases.get(0).slice(0).size();
-        this.sources = CaseChoice.covering(
-                cases, order, (int) Math.max(MAX_MEMBERS, Math.min(MAX_CASES, MAX_VOXELS / voxels)));
+        this.sources = CaseChoice.covering(cases, order, (int) Math.clamp(MAX_VOXELS / voxels, MAX_MEMBERS, MAX_CASES));
         learn(sources);
     }
 

@@ -65,7 +65,7 @@ final class Outline {
                     int p = mask.index(z, y, x);
                     int k = mask.labels[p];
                     if (k >= firstLabelled && !isInterior(mask, z, y, x)) {
-                        traced.computeIfAbsent(k, unused -> IntStream.builder()).add(p);
+                        traced.computeIfAbsent(k, _ -> IntStream.builder()).add(p);
                     }
                 }
             }

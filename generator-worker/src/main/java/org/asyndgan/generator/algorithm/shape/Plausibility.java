@@ -75,7 +75,7 @@ final class Plausibility {
     }
 
     private double[] distancesOf(int index) {
-        return toReferences.computeIfAbsent(index, unused -> sortedDistances(real.get(index), index));
+        return toReferences.computeIfAbsent(index, _ -> sortedDistances(real.get(index), index));
     }
 
     /**

@@ -23,8 +23,10 @@ final class PoseModel {
                 axis -> Statistics.mean(members, member -> member.pose().centre(axis)),
                 axis -> Statistics.mean(members, member -> member.pose().spread(axis)));
         IntStream.range(0, 3).forEach(axis -> {
-            centres.add(new Trend(members, axis, member -> member.frame()
-                    .offset(axis, member.pose().centre(axis))));
+            centres.add(new Trend(
+                    members,
+                    axis,
+                    member -> member.frame().offset(axis, member.pose().centre(axis))));
             spreads.add(new Trend(
                     members, axis, member -> StrictMath.log(member.pose().spread(axis))));
         });

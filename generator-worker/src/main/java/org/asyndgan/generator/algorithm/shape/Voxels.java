@@ -141,9 +141,14 @@ final class Voxels {
     /** Encodes it with the padded size, field of view and class count of another mask. */
     CaseMask packLike(CaseMask other) {
         int classes = other.slice(0).classes();
-        CaseMask padded = CaseMask.generate(depth, z -> other.frame()
-                .around(LabelMap.adopt(
-                        height, width, classes, Arrays.copyOfRange(labels, index(z, 0, 0), index(z + 1, 0, 0)))));
+        CaseMask padded = CaseMask.generate(
+                depth,
+                z -> other.frame()
+                        .around(LabelMap.adopt(
+                                height,
+                                width,
+                                classes,
+                                Arrays.copyOfRange(labels, index(z, 0, 0), index(z + 1, 0, 0)))));
         return new CaseMask(padded.packed(), other.fieldOfView());
     }
 

@@ -65,8 +65,9 @@ class DatasetPlanTest {
 
         DatasetPlan plan = DatasetPlan.of(PICTURES.with("generator.samples", 40), Map.of(MERCY, real));
 
-        assertThat(plan.masks()).allSatisfy(mask -> assertThat(real)
-                .allMatch(patient -> MaskOverlap.dice(patient.labels(), mask.slice(0)) < 0.95));
+        assertThat(plan.masks())
+                .allSatisfy(mask ->
+                        assertThat(real).allMatch(patient -> MaskOverlap.dice(patient.labels(), mask.slice(0)) < 0.95));
     }
 
     @Test

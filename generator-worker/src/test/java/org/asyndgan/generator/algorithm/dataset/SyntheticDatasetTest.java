@@ -196,9 +196,10 @@ class SyntheticDatasetTest {
     /** Without a body, the background includes dark tissue such as the lungs. */
     @Test
     void keepsTheDarkPixelsOfASiteThatWithholdsBodies() {
-        assertThat(samplesOfARunWithBodies(new byte[] {0, 0, 2})).isNotEmpty().allSatisfy(sample -> assertThat(
-                        sample.image().at(1))
-                .isIn(inEightBits(NEARLY_BLACK), inEightBits(2 * NEARLY_BLACK)));
+        assertThat(samplesOfARunWithBodies(new byte[] {0, 0, 2}))
+                .isNotEmpty()
+                .allSatisfy(sample -> assertThat(sample.image().at(1))
+                        .isIn(inEightBits(NEARLY_BLACK), inEightBits(2 * NEARLY_BLACK)));
     }
 
     private static float inEightBits(float value) {

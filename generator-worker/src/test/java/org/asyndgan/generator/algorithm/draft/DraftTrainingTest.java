@@ -131,9 +131,10 @@ class DraftTrainingTest {
                 training.fold(batch.id(), GREY, SHARES, 0);
             }
 
-            assertThat(squares).allSatisfy((level, mean) -> assertThat(Math.sqrt(mean.getAverage()) / level.sigma())
-                    .as("%s", level)
-                    .isBetween(0.75, 1.3));
+            assertThat(squares)
+                    .allSatisfy((level, mean) -> assertThat(Math.sqrt(mean.getAverage()) / level.sigma())
+                            .as("%s", level)
+                            .isBetween(0.75, 1.3));
             assertThat(training.styles().own(SITE, Set.of(SITE)).means().subList(2, 4))
                     .allSatisfy(mean -> assertThat(mean).isCloseTo(0.2f, within(0.01f)));
         }

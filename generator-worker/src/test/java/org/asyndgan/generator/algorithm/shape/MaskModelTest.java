@@ -312,11 +312,15 @@ class MaskModelTest {
             List<Ellipse> all = Stream.generate(() -> Ellipse.sample(24, 24, 24, 4.5, random))
                     .limit(14)
                     .toList();
-            return CaseMask.of(LabelMap.generate(SIDE, SIDE, 3, p -> all.stream()
-                    .filter(cell -> cell.distance(p) < 1)
-                    .mapToInt(cell -> cell.distance(p) < 0.7 ? 1 : 2)
-                    .findFirst()
-                    .orElse(0)));
+            return CaseMask.of(LabelMap.generate(
+                    SIDE,
+                    SIDE,
+                    3,
+                    p -> all.stream()
+                            .filter(cell -> cell.distance(p) < 1)
+                            .mapToInt(cell -> cell.distance(p) < 0.7 ? 1 : 2)
+                            .findFirst()
+                            .orElse(0)));
         });
         ToLongFunction<List<CaseMask>> cells = masks -> masks.stream()
                 .flatMapToInt(mask -> new MaskMeasures(mask).pieces(1))
@@ -389,8 +393,8 @@ class MaskModelTest {
                     4,
                     p -> p < SIDE * side && p % side < SIDE && head.at(p / side * SIDE + p % side) > 1 ? 2 : 0));
         }
-        masks.addAll(
-                Collections.nCopies(4, LabelMap.generate(side, side, 4, p -> (p / side + p % side) % 4 == 0 ? 3 : 0)));
+        masks.addAll(Collections.nCopies(
+                4, LabelMap.generate(side, side, 4, p -> (p / side + p % side) % 4 == 0 ? 3 : 0)));
 
         assertThat(model(masks, false).sample(0, 0).contains(2)).isTrue();
     }
@@ -405,8 +409,10 @@ class MaskModelTest {
 
         List<CaseMask> made = sample(cases(parcels), 1, 1, 2, 3, 4, 5, 6, 7, 8, 9);
 
-        assertThat(made).map(MaskMeasures::new).allMatch(mask -> IntStream.range(1, 10)
-                .allMatch(k -> mask.pieces(k).count() == 1));
+        assertThat(made)
+                .map(MaskMeasures::new)
+                .allMatch(mask ->
+                        IntStream.range(1, 10).allMatch(k -> mask.pieces(k).count() == 1));
         assertSimilarAreas(made, cases(parcels));
     }
 
@@ -538,8 +544,8 @@ class MaskModelTest {
     @Test
     void boundsTheSizeOfAnEnlargedDonor() {
         int side = 256;
-        List<LabelMap> masks = new ArrayList<>(
-                Collections.nCopies(8, LabelMap.generate(side, side, 2, p -> p / side == p % side ? 1 : 0)));
+        List<LabelMap> masks = new ArrayList<>(Collections.nCopies(
+                8, LabelMap.generate(side, side, 2, p -> p / side == p % side ? 1 : 0)));
         masks.add(LabelMap.generate(
                 side,
                 side,

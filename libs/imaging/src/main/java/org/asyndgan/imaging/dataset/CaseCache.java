@@ -259,8 +259,10 @@ public final class CaseCache {
         PreparedCase prepared = PreparedCase.of(loaded, classes, settings);
         try {
             // The checksum detects what a power failure leaves behind.
-            AtomicFile.writeWithoutSync(entry.path(), temporary -> new CacheEntry(temporary)
-                    .write(prepared, loaded.scan().spacing()[0], facts));
+            AtomicFile.writeWithoutSync(
+                    entry.path(),
+                    temporary -> new CacheEntry(temporary)
+                            .write(prepared, loaded.scan().spacing()[0], facts));
         } catch (IOException e) {
             throw unusable(root, e);
         }

@@ -117,10 +117,13 @@ public record ClassTable(List<Integer> values, Map<Integer, String> names) {
 
     /** Whether a name has two values, or a value other than the background has unrelated names. */
     public static boolean disagree(Map<Integer, String> one, Map<Integer, String> other) {
-        return one.keySet().stream().anyMatch(a -> other.keySet().stream().anyMatch(b -> {
-            boolean isShared = areOneClass(one.get(a), other.get(b));
-            return a.equals(b) ? a > 0 && !isShared : isShared && !one.get(a).equals(other.get(a));
-        }));
+        return one.keySet().stream()
+                .anyMatch(a -> other.keySet().stream().anyMatch(b -> {
+                    boolean isShared = areOneClass(one.get(a), other.get(b));
+                    return a.equals(b)
+                            ? a > 0 && !isShared
+                            : isShared && !one.get(a).equals(other.get(a));
+                }));
     }
 
     public static boolean areOneClass(String name, String other) {

@@ -65,10 +65,13 @@ public final class HeldOut {
                 .forEach(files ->
                         isTested.merge(files.group(), known.get(files.name()) == Split.TEST, Boolean::logicalAnd));
         Map<String, List<CaseFiles>> groups = cases.stream().collect(Collectors.groupingBy(CaseFiles::group));
-        return select(groups.keySet(), isTested, group -> groups.get(group).stream()
-                .anyMatch(files -> Foreground.values(files.label())
-                        .map(values -> values.getSum() > 0)
-                        .orElse(true)));
+        return select(
+                groups.keySet(),
+                isTested,
+                group -> groups.get(group).stream()
+                        .anyMatch(files -> Foreground.values(files.label())
+                                .map(values -> values.getSum() > 0)
+                                .orElse(true)));
     }
 
     /** Returns the test groups among these patients or cases. */

@@ -126,9 +126,10 @@ public record LabelCoverage(
 
     private static Map<Integer, List<LabelledSlices>> labelledByValue(RawImage label, int slices) {
         Map<Integer, List<LabelledSlices>> labelled = new HashMap<>();
-        IntStream.range(0, label.size()).filter(p -> label.at(p) > 0).forEach(p -> labelled.computeIfAbsent(
-                        label.at(p), first -> LabelledSlices.axes(label, slices))
-                .forEach(axis -> axis.add(p)));
+        IntStream.range(0, label.size())
+                .filter(p -> label.at(p) > 0)
+                .forEach(p -> labelled.computeIfAbsent(label.at(p), first -> LabelledSlices.axes(label, slices))
+                        .forEach(axis -> axis.add(p)));
         return labelled;
     }
 }

@@ -63,13 +63,13 @@ public final class LabelSurvey {
             return;
         }
         framed += found.size() == 2 && marks.size() == 1 && isFramed(label) ? 1 : 0;
-        highest.add(marks.get(marks.size() - 1));
-        isWithoutGaps &= marks.get(0) == 1 && marks.get(marks.size() - 1) == marks.size();
+        highest.add(marks.getLast());
+        isWithoutGaps &= marks.get(0) == 1 && marks.getLast() == marks.size();
         if (found.size() > SOFT_VALUES + 1) {
-            countSoft(label, NOISE * marks.get(marks.size() - 1));
+            countSoft(label, NOISE * marks.getLast());
         }
         countSpots(label, histogram);
-        hasVoid |= marks.get(0) < NEAR && marks.get(marks.size() - 1) == VOID;
+        hasVoid |= marks.get(0) < NEAR && marks.getLast() == VOID;
     }
 
     /** Adds all labels of another survey. */
@@ -181,14 +181,12 @@ public final class LabelSurvey {
         softness.tailMap(near + 1).forEach((value, counts) -> {
             boolean isPeak = softness.subMap(value - near, value + near + 1).values().stream()
                     .allMatch(other -> other.flat() <= counts.flat());
-            if (isPeak
-                    && 4 * counts.flat() >= counts.pixels()
-                    && (found.isEmpty() || value > found.get(found.size() - 1) + near)) {
+            if (isPeak && 4 * counts.flat() >= counts.pixels() && (found.isEmpty() || value > found.getLast() + near)) {
                 found.add(value);
             }
         });
         // A thin structure fills no area.
-        if (found.isEmpty() || values.last() > OVERSHOOT * found.get(found.size() - 1)) {
+        if (found.isEmpty() || values.last() > OVERSHOOT * found.getLast()) {
             found.add(values.last());
         }
         return found;

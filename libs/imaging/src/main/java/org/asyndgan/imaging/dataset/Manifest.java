@@ -41,7 +41,7 @@ final class Manifest {
             List.of("patient_id", "patientid", "subject", "subject_id", "participant_id", "case", "case_id");
     private static final Pattern PADDING = Pattern.compile("^\\s+|\\s+$", Pattern.UNICODE_CHARACTER_CLASS);
     private static final CSVFormat FORMAT =
-            CSVFormat.RFC4180.builder().setIgnoreSurroundingSpaces(true).build();
+            CSVFormat.RFC4180.builder().setIgnoreSurroundingSpaces(true).get();
     private static final String SPLIT = "split";
     private static final String FOLD = "fold";
     private static final List<String> KNOWN_COLUMNS = List.of("file", "site", SPLIT, PATIENT, FOLD, "");

@@ -213,7 +213,7 @@ public final class MaskFolder {
 
         /** The number of slices at the run's spacing. */
         public int depth() {
-            return places.get(places.size() - 1) + 1;
+            return places.getLast() + 1;
         }
     }
 }

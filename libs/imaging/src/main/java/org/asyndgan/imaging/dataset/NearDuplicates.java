@@ -64,9 +64,12 @@ final class NearDuplicates {
 
     private static List<CaseFiles> compared(List<CaseFiles> cases) {
         var search = new NearDuplicates(read(cases));
-        Progress.forEach("images compared", search.pictures, picture -> Augmentation.DIHEDRAL
-                .symmetries()
-                .forEach(symmetry -> search.joinWithNearest(picture.transformed(symmetry))));
+        Progress.forEach(
+                "images compared",
+                search.pictures,
+                picture -> Augmentation.DIHEDRAL
+                        .symmetries()
+                        .forEach(symmetry -> search.joinWithNearest(picture.transformed(symmetry))));
         return cases.stream()
                 .map(files -> files.inGroup(search.groups.of(files)))
                 .toList();

@@ -164,9 +164,14 @@ public final class SiteDataset {
     }
 
     private SiteDataset relabelled(UnaryOperator<LabelMap> change) {
-        return new SiteDataset(site, settings, missingChannels, BodyCoverage.NONE, split -> cases.get(split).stream()
-                .map(working -> working.relabelled(change))
-                .toList());
+        return new SiteDataset(
+                site,
+                settings,
+                missingChannels,
+                BodyCoverage.NONE,
+                split -> cases.get(split).stream()
+                        .map(working -> working.relabelled(change))
+                        .toList());
     }
 
     /** How well the body masks cover the training images. */
@@ -359,7 +364,7 @@ public final class SiteDataset {
             if (image.source().rank() == 0 || sliceSpacing == 0) {
                 groups.add(new ArrayList<>());
             }
-            groups.get(groups.size() - 1).add(image);
+            groups.getLast().add(image);
         }
         groups.replaceAll(slices -> Resize.slices(
                 Resize.withoutGaps(slices.stream()

@@ -85,20 +85,18 @@ public record Dihedral(int element) {
         int y = position / turnedWidth(height, width);
         int x = position % turnedWidth(height, width);
         // A counter-clockwise 90° rotation maps (row, column) = (x, W - 1 - y) to (y, x).
-        int row =
-                switch (turns()) {
-                    case 0 -> y;
-                    case 1 -> x;
-                    case 2 -> height - 1 - y;
-                    default -> height - 1 - x;
-                };
-        int column =
-                switch (turns()) {
-                    case 0 -> x;
-                    case 1 -> width - 1 - y;
-                    case 2 -> width - 1 - x;
-                    default -> y;
-                };
+        int row = switch (turns()) {
+            case 0 -> y;
+            case 1 -> x;
+            case 2 -> height - 1 - y;
+            default -> height - 1 - x;
+        };
+        int column = switch (turns()) {
+            case 0 -> x;
+            case 1 -> width - 1 - y;
+            case 2 -> width - 1 - x;
+            default -> y;
+        };
         return row * width + (mirrors() ? width - 1 - column : column);
     }
 

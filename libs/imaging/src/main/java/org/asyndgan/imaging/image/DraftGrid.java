@@ -111,7 +111,7 @@ public record DraftGrid(Box box, int imageSide, Dihedral flip, int side) {
         for (int column = 0; column < count; column++) {
             boolean isBlack = isPaddingBlack && shown[column] != first + column;
             int left = Warp.cubicWeights((float) ((shown[column] + 0.5) * side / length - 0.5), weights);
-            Arrays.setAll(sources, tap -> Math.max(0, Math.min(side - 1, left + tap)));
+            Arrays.setAll(sources, tap -> Math.clamp(left + tap, 0, side - 1));
             for (int line = 0; line < maps.dim(0) * rows; line++) {
                 float sum = 0;
                 for (int tap = 0; tap < TAPS; tap++) {

@@ -39,7 +39,7 @@ public final class EightBit {
 
     /** The nearest of the levels 0 to 255. */
     public static int level(float value) {
-        // Equals Math.round for these levels, which Java 17 computes more slowly.
-        return Math.max(0, Math.min(255, (int) ((value + 1) * 127.5f + 0.5)));
+        // Equals Math.round for these levels, without its special cases.
+        return Math.clamp((int) ((value + 1) * 127.5f + 0.5), 0, 255);
     }
 }

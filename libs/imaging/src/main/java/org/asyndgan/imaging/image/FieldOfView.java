@@ -40,7 +40,7 @@ public record FieldOfView(int height, int width, int sourceHeight, int sourceWid
     }
 
     private static int part(int length, int numerator, int denominator) {
-        return (int) Math.max(1, Math.min(MAX_SIDE, Math.round((double) length * numerator / denominator)));
+        return Math.clamp(Math.round((double) length * numerator / denominator), 1, MAX_SIDE);
     }
 
     /** Throws {@link IllegalArgumentException} if it is larger than the mask. */

@@ -114,7 +114,7 @@ public record Resize(int height, int width) {
         for (Map.Entry<Integer, T> slice : new TreeMap<>(byNumber).entrySet()) {
             if (!slices.isEmpty()) {
                 int gap = Math.min(MAX_GAP, slice.getKey() - last - 1);
-                slices.addAll(Collections.nCopies(gap / 2, slices.get(slices.size() - 1)));
+                slices.addAll(Collections.nCopies(gap / 2, slices.getLast()));
                 slices.addAll(Collections.nCopies(gap - gap / 2, slice.getValue()));
             }
             slices.add(slice.getValue());
@@ -295,7 +295,7 @@ public record Resize(int height, int width) {
                 lost.computeIfAbsent(object, none -> new HashMap<>()).merge(target(labels, p), 1, Integer::sum);
             }
         }
-        Comparator<Integer> largestFirst = Comparator.comparing(object -> -objects.area(object));
+        Comparator<Integer> largestFirst = Comparator.comparingInt(object -> -objects.area(object));
         for (int object : lost.keySet().stream().sorted().sorted(largestFirst).toList()) {
             int k = objects.classOf(object);
             int pixel = mostCovered(lost.get(object));
@@ -364,7 +364,7 @@ public record Resize(int height, int width) {
             Axis axis = new Axis(to);
             for (int i = 0; i < to; i++) {
                 double centre = (i + 0.5) * from / to - 0.5;
-                double inside = Math.max(0, Math.min(from - 1, centre));
+                double inside = Math.clamp(centre, 0, from - 1);
                 int first = (int) inside;
                 float second = (float) (inside - first);
                 axis.first[i] = first;

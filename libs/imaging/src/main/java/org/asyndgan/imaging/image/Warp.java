@@ -163,7 +163,7 @@ public final class Warp {
                                     + across[2] * source[row + x2]
                                     + across[3] * source[row + x3]);
                 }
-                warped[first + p] = Math.max(-1, Math.min(1, sum));
+                warped[first + p] = Math.clamp(sum, -1, 1);
             }
         }
         return FloatTensor.adopt(warped, image.shape());

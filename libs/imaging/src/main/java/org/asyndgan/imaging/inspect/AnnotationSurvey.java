@@ -192,7 +192,7 @@ public final class AnnotationSurvey {
                 .sorted()
                 .toList();
         return values.stream()
-                .filter(value -> isMarker(value, value.equals(values.get(values.size() - 1))))
+                .filter(value -> isMarker(value, value.equals(values.getLast())))
                 .toList();
     }
 

@@ -88,7 +88,7 @@ final class CaseComparison {
                     .sorted(Comparator.comparing(one -> distances.get(one.name())))
                     .limit((cases.size() + 1) / 2)
                     .toList();
-            double radius = distances.get(half.get(half.size() - 1).name());
+            double radius = distances.get(half.getLast().name());
             if (radius < minRadius) {
                 minRadius = radius;
                 best = half;

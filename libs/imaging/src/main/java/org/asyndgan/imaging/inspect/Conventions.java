@@ -38,8 +38,9 @@ public record Conventions(RunProfile run) {
     public List<String> describe(DataProfile data) {
         Map<Integer, List<ClassProfile>> bySite = new TreeMap<>();
         for (SiteProfile site : consistent(data.training())) {
-            publishable(site).forEach((value, one) -> bySite.computeIfAbsent(value, first -> new ArrayList<>())
-                    .add(one));
+            publishable(site)
+                    .forEach((value, one) -> bySite.computeIfAbsent(value, first -> new ArrayList<>())
+                            .add(one));
         }
         Map<Integer, ClassProfile> pooled = new TreeMap<>();
         bySite.forEach((value, sites) -> pooled.put(value, ClassProfile.pooled(sites)));

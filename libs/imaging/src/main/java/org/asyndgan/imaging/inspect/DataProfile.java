@@ -41,7 +41,7 @@ public final class DataProfile {
     public DataProfile(Map<String, SiteProfile> sites) {
         this.sites = Collections.unmodifiableMap(new TreeMap<>(sites));
         this.ranked = sites.values().stream()
-                .sorted(Comparator.comparing(SiteProfile::trainingCases)
+                .sorted(Comparator.comparingInt(SiteProfile::trainingCases)
                         .reversed()
                         .thenComparing(SiteProfile::toString))
                 .toList();
@@ -151,9 +151,9 @@ public final class DataProfile {
         Map<Integer, String> agreed = new TreeMap<>();
         Map<String, Map<Integer, Integer>> bySite = new TreeMap<>();
         // The site that names the most classes keeps its values.
-        Comparator<SiteProfile> order = Comparator.comparing(
+        Comparator<SiteProfile> order = Comparator.comparingInt(
                         (SiteProfile site) -> -site.classNames().size())
-                .thenComparing(ranked::indexOf);
+                .thenComparingInt(ranked::indexOf);
         for (String site : sites.keySet().stream()
                 .sorted(Comparator.comparing(sites::get, order))
                 .toList()) {
@@ -166,7 +166,7 @@ public final class DataProfile {
                         .orElseThrow();
                 int target = earlier.keySet().stream()
                         .filter(other -> ClassTable.areOneClass(name, earlier.get(other)))
-                        .min(Comparator.comparing(other -> Math.abs(other - value)))
+                        .min(Comparator.comparingInt(other -> Math.abs(other - value)))
                         .orElse(earlier.containsKey(value) ? free : value);
                 agreed.putIfAbsent(target, name);
                 used.add(target);

@@ -95,9 +95,10 @@ public final class NameCheck {
 
     private void patients(SiteFolder site) {
         Map<String, List<String>> scans = new TreeMap<>();
-        site.cases().stream().filter(files -> files.declaredPatient().isEmpty()).forEach(files -> scans.computeIfAbsent(
-                        files.namedPatient(), patient -> new ArrayList<>())
-                .add(files.name()));
+        site.cases().stream()
+                .filter(files -> files.declaredPatient().isEmpty())
+                .forEach(files -> scans.computeIfAbsent(files.namedPatient(), patient -> new ArrayList<>())
+                        .add(files.name()));
         scans.values().removeIf(names -> names.size() == 1);
         if (!scans.isEmpty()) {
             guesses.add(site.name() + ": "
@@ -156,9 +157,11 @@ public final class NameCheck {
                     .flatMap(name -> classOf.get(name).stream())
                     .map(classes::get)
                     .toList();
-            names.stream().filter(name -> classOf.get(name).isEmpty()).forEach(name -> skippedBeside
-                    .computeIfAbsent(name, key -> new HashSet<>())
-                    .addAll(values));
+            names.stream()
+                    .filter(name -> classOf.get(name).isEmpty())
+                    .forEach(name -> skippedBeside
+                            .computeIfAbsent(name, key -> new HashSet<>())
+                            .addAll(values));
         }
         classOf.forEach((name, found) -> guess(site.name(), "structure", name, found.orElse(name)));
         if (skippedBeside.isEmpty()) {

@@ -47,11 +47,12 @@ public final class ProfileChecks {
         var checks = new ProfileChecks(data);
         checks.resampling();
         checks.channels();
-        data.sites().forEach((name, site) -> data.sites().forEach((otherName, other) -> {
-            if (name.compareTo(otherName) < 0) {
-                checks.labels(name, site, otherName, other);
-            }
-        }));
+        data.sites()
+                .forEach((name, site) -> data.sites().forEach((otherName, other) -> {
+                    if (name.compareTo(otherName) < 0) {
+                        checks.labels(name, site, otherName, other);
+                    }
+                }));
         checks.appearance();
         return checks.warnings;
     }

@@ -45,11 +45,14 @@ public final class ProfileTable {
             row("  slice spacing", grids.stream().map(grid -> grid.format(grid.sliceSpacing())));
         }
         row("  field of view", grids.stream().map(grid -> grid.format(grid.fieldOfView())));
-        row("  channels", sites.stream().map(site -> site.channels().all().stream()
-                .map(one -> one.name()
-                        + (one.isCt() ? " (HU)" : "")
-                        + (one.isFixed() ? " (" + one.range(" to ") + ")" : ""))
-                .collect(Collectors.joining(" "))));
+        row(
+                "  channels",
+                sites.stream()
+                        .map(site -> site.channels().all().stream()
+                                .map(one -> one.name()
+                                        + (one.isCt() ? " (HU)" : "")
+                                        + (one.isFixed() ? " (" + one.range(" to ") + ")" : ""))
+                                .collect(Collectors.joining(" "))));
     }
 
     private void addClasses() {

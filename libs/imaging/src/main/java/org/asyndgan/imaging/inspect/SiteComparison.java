@@ -125,7 +125,7 @@ final class SiteComparison {
         for (Map<SitePair.Difference, List<String>> others : found.values()) {
             SitePair.Difference commonest = Collections.max(
                     others.keySet(),
-                    Comparator.comparing(
+                    Comparator.comparingInt(
                                     (SitePair.Difference one) -> others.get(one).size())
                             .thenComparing(SitePair.Difference::text));
             long voters = sites.values().stream().filter(commonest::concerns).count();

@@ -256,10 +256,12 @@ final class SitePair {
         if (before < FAR || swappedLabels().isPresent()) {
             return Optional.empty();
         }
-        return bestTurn(before, undone -> new SitePair(adviceToMove, undone, theirs, names)
-                .swappedLabels()
-                .map(swap -> distance(swap.undone(), swap.undone().keySet(), ClassProfile::distance))
-                .orElse(before));
+        return bestTurn(
+                before,
+                undone -> new SitePair(adviceToMove, undone, theirs, names)
+                        .swappedLabels()
+                        .map(swap -> distance(swap.undone(), swap.undone().keySet(), ClassProfile::distance))
+                        .orElse(before));
     }
 
     private Optional<Cause> bestTurn(double before, ToDoubleFunction<Map<Integer, ClassProfile>> remaining) {

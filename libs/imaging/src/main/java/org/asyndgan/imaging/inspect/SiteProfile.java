@@ -157,8 +157,9 @@ public record SiteProfile(
         Map<Integer, ClassProfile> copy = new TreeMap<>(classes);
         copy.replaceAll((value, one) -> {
             Map<String, Measure> renamed = new TreeMap<>();
-            one.intensities().forEach((name, intensity) -> Channels.find(name, channels)
-                    .ifPresent(channel -> renamed.put(channel.name(), intensity)));
+            one.intensities()
+                    .forEach((name, intensity) ->
+                            Channels.find(name, channels).ifPresent(channel -> renamed.put(channel.name(), intensity)));
             return one.withIntensities(renamed);
         });
         return copy;

@@ -36,7 +36,7 @@ final class DicomSeries {
             if (name.isEmpty() && Radiograph.isOne(entry)) {
                 return Optional.of(Listing.name(entry));
             }
-            return name.filter(unused -> DicomScan.filesOf(entry).findAny().isPresent());
+            return name.filter(_ -> DicomScan.filesOf(entry).findAny().isPresent());
         }
 
         @Override
@@ -59,8 +59,9 @@ final class DicomSeries {
     /** Returns the PatientID of the first file, if it has one and can be read. */
     static Optional<String> patientId(Path entry) {
         try {
-            return DicomScan.filesOf(entry).findFirst().flatMap(file -> DicomFile.read(file)
-                    .text(Element.PATIENT_ID));
+            return DicomScan.filesOf(entry)
+                    .findFirst()
+                    .flatMap(file -> DicomFile.read(file).text(Element.PATIENT_ID));
         } catch (CodedException e) {
             // Loading the case will fail, and explain why.
             return Optional.empty();

@@ -335,6 +335,7 @@ final class Geometry {
         return text("%.3f x %.3f x %.3f", spacing(0), spacing(1), spacing(2));
     }
 
+    @SuppressWarnings("AnnotateFormatMethod") // the annotation is not on the class path
     private static String text(String format, Object... values) {
         return String.format(Locale.ROOT, format, values);
     }

@@ -108,13 +108,12 @@ final class NrrdFile implements VolumeFormat {
 
     private static float[] voxels(TextHeader header, Path file, int count) throws IOException {
         String name = header.required("encoding").toLowerCase(Locale.ROOT);
-        Encoding encoding =
-                switch (name) {
-                    case "raw" -> Encoding.RAW;
-                    case "gzip", "gz" -> Encoding.COMPRESSED;
-                    case "ascii", "text", "txt" -> Encoding.TEXT;
-                    default -> throw header.invalid("its encoding is " + name + "; save it as raw, gzip or ascii");
-                };
+        Encoding encoding = switch (name) {
+            case "raw" -> Encoding.RAW;
+            case "gzip", "gz" -> Encoding.COMPRESSED;
+            case "ascii", "text", "txt" -> Encoding.TEXT;
+            default -> throw header.invalid("its encoding is " + name + "; save it as raw, gzip or ascii");
+        };
         if (header.integer("line skip", 0) != 0) {
             throw header.invalid("\"line skip\" is not supported; save it as one .nrrd file");
         }

@@ -52,7 +52,7 @@ final class SegmentFolder {
         }
         Set<Path> described = segments.stream().map(Segment::file).collect(Collectors.toSet());
         byFile.stream().filter(segment -> !described.contains(segment.file())).forEach(segments::add);
-        return segments;
+        return List.copyOf(segments);
     }
 
     /** dcmqi numbers its files, and lists the segments of each in that order. */
@@ -85,7 +85,7 @@ final class SegmentFolder {
                         name.get(), numbered.get(i), 0, groups.get(i).size() == 1 ? Segment.ANY : value));
             }
         }
-        return segments;
+        return List.copyOf(segments);
     }
 
     private static JsonNode read(Path description) {

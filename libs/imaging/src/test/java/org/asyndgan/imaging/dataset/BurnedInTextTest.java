@@ -136,8 +136,10 @@ class BurnedInTextTest {
 
     /** Asserts that the mask equals the body, except within 4 pixels of its outline. */
     private static void assertOutlines(LabelMap mask, Region body, int z) {
-        IntStream wrong = IntStream.range(0, mask.size()).filter(p -> IntStream.range(0, 81)
-                .noneMatch(n -> body.contains(p % SIDE + n % 9 - 4, p / SIDE + n / 9 - 4, z) == (mask.at(p) == 1)));
+        IntStream wrong = IntStream.range(0, mask.size())
+                .filter(p -> IntStream.range(0, 81)
+                        .noneMatch(n ->
+                                body.contains(p % SIDE + n % 9 - 4, p / SIDE + n / 9 - 4, z) == (mask.at(p) == 1)));
         assertThat(wrong.count()).as("wrong pixels in slice %d", z).isZero();
     }
 
@@ -195,11 +197,11 @@ class BurnedInTextTest {
         boolean contains(int x, int y, int z);
     }
 
-    private interface Voxels {
+    interface Voxels {
         int at(int x, int y, int z);
     }
 
-    private enum Overlay {
+    enum Overlay {
         SMALL(2, 8),
         BOLD(5, 8),
         NOISY(4, 8),

@@ -206,6 +206,10 @@ class CaseCacheTest {
 
     @Test
     void leavesAReserveOnTheDisk() throws IOException {
+        assertRefusedOnAFullDisk();
+    }
+
+    private void assertRefusedOnAFullDisk() throws IOException {
         cache = new CaseCache(folder.resolve("cache"), folder.toFile().getTotalSpace(), LATER);
 
         assertThatThrownBy(() -> load(site(), SETTINGS)).hasMessageContainingAll("free disk space", "ADG-412");
@@ -219,7 +223,7 @@ class CaseCacheTest {
         failsAt = "";
         assertThat(entries()).isNotEmpty();
 
-        leavesAReserveOnTheDisk();
+        assertRefusedOnAFullDisk();
     }
 
     private void restart() {

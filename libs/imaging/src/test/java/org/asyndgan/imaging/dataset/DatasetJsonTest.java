@@ -19,8 +19,7 @@ class DatasetJsonTest {
 
     @Test
     void readsNnUNetsFieldsAndIgnoresOthers() throws IOException {
-        write(
-                """
+        write("""
                 {
                   "channel_names": {"0": "T2", "1": "ADC"},
                   "labels": {"background": 0, "PZ": 1, "TZ": 2},
@@ -42,10 +41,7 @@ class DatasetJsonTest {
 
         written.writeTo(folder, 7, ".png", List.of());
 
-        assertThat(folder.resolve("dataset.json"))
-                .content()
-                .isEqualToIgnoringWhitespace(
-                        """
+        assertThat(folder.resolve("dataset.json")).content().isEqualToIgnoringWhitespace("""
                         {"channel_names": {"0": "grey"}, "labels": {"background": 0}, "numTraining": 7,
                          "file_ending": ".png"}
                         """);
@@ -65,8 +61,7 @@ class DatasetJsonTest {
 
     @Test
     void readsRegionsOfSeveralLabels() throws IOException {
-        write(
-                """
+        write("""
                 {"channel_names": {"0": "CT"}, "labels": {"background": 0, "tumour": [1, 2]}, "numTraining": 1,
                  "file_ending": ".png"}
                 """);

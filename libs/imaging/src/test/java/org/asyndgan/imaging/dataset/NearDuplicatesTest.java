@@ -34,10 +34,12 @@ class NearDuplicatesTest {
         DatasetSummary summary = DatasetSummary.of(folder);
 
         Map<String, List<CaseFiles>> groups = opened.cases().stream().collect(Collectors.groupingBy(CaseFiles::group));
-        assertThat(groups.values()).hasSize(3).allSatisfy(frames -> assertThat(frames)
-                .hasSize(20)
-                .extracting(CaseFiles::split)
-                .containsOnly(frames.get(0).split()));
+        assertThat(groups.values())
+                .hasSize(3)
+                .allSatisfy(frames -> assertThat(frames)
+                        .hasSize(20)
+                        .extracting(CaseFiles::split)
+                        .containsOnly(frames.get(0).split()));
         int trainingPatients = opened.cases(Split.TRAIN).size() / 20;
         assertThat(summary.sites().get(0).profile().patients()).isEqualTo(trainingPatients);
         SiteDataset loaded = SiteDataset.load(opened, summary.classes(), DatasetSettings.resized(SIDE, Modality.GREY));

@@ -154,12 +154,9 @@ class NnUnetTest {
         for (int number = 0; number < cases; number++) {
             writeCase(folder, ending, "c_" + number);
         }
-        Files.writeString(
-                folder.resolve("dataset.json"),
-                """
+        Files.writeString(folder.resolve("dataset.json"), """
                 {"channel_names": {"0": "grey"}, "labels": {%s}, "numTraining": %d, "file_ending": ".png"}
-                """
-                        .formatted(labels, cases));
+                """.formatted(labels, cases));
         return folder;
     }
 

@@ -70,8 +70,9 @@ class VolumeSiteTest {
 
         SiteDataset data = load(settings(1, "CT"));
 
-        assertThat(tissue(data, 0)).hasSize(6).allSatisfy(value -> assertThat(value)
-                .isCloseTo(0, within(1e-4f)));
+        assertThat(tissue(data, 0))
+                .hasSize(6)
+                .allSatisfy(value -> assertThat(value).isCloseTo(0, within(1e-4f)));
     }
 
     @Test
@@ -79,8 +80,9 @@ class VolumeSiteTest {
         write(site, "p1", MR);
         write(site, "p2", phantom(0, 3000, 9000));
 
-        assertThat(tissue(load(settings(1, "T1")), 0)).hasSize(6).allSatisfy(value -> assertThat(value)
-                .isCloseTo(-1 / 3f, within(1e-4f)));
+        assertThat(tissue(load(settings(1, "T1")), 0))
+                .hasSize(6)
+                .allSatisfy(value -> assertThat(value).isCloseTo(-1 / 3f, within(1e-4f)));
     }
 
     @ParameterizedTest
@@ -383,9 +385,7 @@ class VolumeSiteTest {
         volume(SIDE, SIDE, MR, phantom(0, 600, 900)).write(site.resolve("imagesTr/prostate_00.nii"));
         volume(LABEL).write(site.resolve("labelsTr/prostate_00.nii"));
         TestImages.text(site.resolve("imagesTr/._prostate_00.nii"), "macOS metadata");
-        TestImages.text(
-                site.resolve("dataset.json"),
-                """
+        TestImages.text(site.resolve("dataset.json"), """
                 {"tensorImageSize": "4D", "modality": {"0": "T2", "1": "ADC"},
                  "labels": {"0": "background", "1": "PZ"}, "training": [], "test": []}
                 """);
@@ -447,10 +447,7 @@ class VolumeSiteTest {
     @Test
     void readsSlicersSegmentationsByTheNamesOfTheirSegments() throws IOException {
         nrrd("images/p1.nrrd", MR, "");
-        nrrd(
-                "labels/p1.seg.nrrd",
-                LABEL,
-                """
+        nrrd("labels/p1.seg.nrrd", LABEL, """
                 Segment0_Name:=tumour
                 Segment0_LabelValue:=1
                 Segment0_Layer:=0
@@ -567,8 +564,7 @@ class VolumeSiteTest {
 
     private void nrrd(String name, Voxels voxels, String fields) throws IOException {
         Files.createDirectories(site.resolve(name).getParent());
-        String header =
-                """
+        String header = """
                 NRRD0004
                 type: short
                 dimension: 3

@@ -41,11 +41,13 @@ class DicomScanTest {
         write("a", slice -> slice);
         write("dose", slice -> slice.series("2").text(MODALITY, "CS", "RTDOSE"));
         write("scout", slice -> slice.text(IMAGE_TYPE, "CS", "ORIGINAL\\PRIMARY\\LOCALIZER"));
-        write("screen", slice -> slice.series("3")
-                .text(MODALITY, "CS", "CT")
-                .text(0x00080016, "UI", "1.2.840.10008.5.1.4.1.1.7")
-                .without(0x00200032)
-                .compressed("1.2.840.10008.1.2.4.50", new byte[4]));
+        write(
+                "screen",
+                slice -> slice.series("3")
+                        .text(MODALITY, "CS", "CT")
+                        .text(0x00080016, "UI", "1.2.840.10008.5.1.4.1.1.7")
+                        .without(0x00200032)
+                        .compressed("1.2.840.10008.1.2.4.50", new byte[4]));
 
         assertThat(scans()).containsExactly("a0 3");
     }

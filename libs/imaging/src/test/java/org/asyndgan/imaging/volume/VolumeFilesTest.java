@@ -109,8 +109,9 @@ class VolumeFilesTest {
         List<float[][]> channels =
                 Slices.read(List.of(nifti, file, copy), Optional.empty()).channels();
 
-        assertThat(channels).hasSize(3).allSatisfy(channel -> assertThat(channel)
-                .isDeepEqualTo(channels.get(0)));
+        assertThat(channels)
+                .hasSize(3)
+                .allSatisfy(channel -> assertThat(channel).isDeepEqualTo(channels.get(0)));
     }
 
     @Test
@@ -186,8 +187,7 @@ class VolumeFilesTest {
     @Test
     void mergesTheLayersOfASlicerSegmentationByName() throws IOException {
         Slices slices = read(write("a.nrrd", NRRD + LPS + "encoding: raw\n\n", data(12, "raw", false)));
-        String header =
-                """
+        String header = """
                 NRRD0004
                 type: unsigned char
                 dimension: 4
@@ -236,12 +236,11 @@ class VolumeFilesTest {
     /** Encodes the 16-bit numbers 0 … count - 1. */
     private static byte[] data(int count, String encoding, boolean isBig) throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        try (OutputStream out =
-                switch (encoding) {
-                    case "gzip" -> new GZIPOutputStream(bytes);
-                    case "zlib" -> new DeflaterOutputStream(bytes);
-                    default -> bytes;
-                }) {
+        try (OutputStream out = switch (encoding) {
+            case "gzip" -> new GZIPOutputStream(bytes);
+            case "zlib" -> new DeflaterOutputStream(bytes);
+            default -> bytes;
+        }) {
             for (byte i = 0; i < count; i++) {
                 byte[] binary = isBig ? new byte[] {0, i} : new byte[] {i, 0};
                 out.write(encoding.equals("ascii") ? (i + " ").getBytes(StandardCharsets.US_ASCII) : binary);

@@ -34,47 +34,41 @@ record EventCodec() implements Codec<RunEvent, RunEventMessage> {
     }
 
     private static Object fieldOf(RunEvent event) {
-        if (event instanceof Stepped stepped) {
-            return new SteppedField(stepped.step());
-        } else if (event instanceof SiteChanged change) {
-            Participation now = change.participation();
-            return new SiteChangedField(
-                    change.site().slug(), ParticipationField.valueOf(now.state().name()), now.reason());
-        } else if (event instanceof Stalled stalled) {
-            return new StalledField(line(stalled.reason()));
-        } else if (event instanceof DatasetWarning warning) {
-            return new DatasetWarningField(line(warning.text()));
-        } else if (event instanceof MasksMade made) {
-            return new MasksMadeField(made.masks(), made.count());
-        } else if (event instanceof Published published) {
-            return new PublishedField(published.samples(), published.count());
-        } else if (event instanceof Trained trained) {
-            return new TrainedField(trained.step());
-        }
-        return new RoundField(((Round) event).round());
+        return switch (event) {
+            case Stepped stepped -> new SteppedField(stepped.step());
+            case SiteChanged change -> {
+                Participation now = change.participation();
+                yield new SiteChangedField(
+                        change.site().slug(),
+                        ParticipationField.valueOf(now.state().name()),
+                        now.reason());
+            }
+            case Stalled stalled -> new StalledField(line(stalled.reason()));
+            case DatasetWarning warning -> new DatasetWarningField(line(warning.text()));
+            case MasksMade made -> new MasksMadeField(made.masks(), made.count());
+            case Published published -> new PublishedField(published.samples(), published.count());
+            case Trained trained -> new TrainedField(trained.step());
+            case Round round -> new RoundField(round.round());
+        };
     }
 
     @Override
     public RunEvent decode(RunEventMessage message) {
         Object field = message.getEvent();
-        if (field instanceof SteppedField stepped) {
-            return new Stepped(Fields.atLeast(0, "step", stepped.getStep()));
-        } else if (field instanceof SiteChangedField change) {
-            var site = new SiteId(Fields.name("site", change.getSite()));
-            var state = ParticipationState.valueOf(change.getState().name());
-            return new SiteChanged(site, new Participation(state, change.getReason()));
-        } else if (field instanceof StalledField stalled) {
-            return new Stalled(line(stalled.getReason()));
-        } else if (field instanceof DatasetWarningField warning) {
-            return new DatasetWarning(line(warning.getText()));
-        } else if (field instanceof MasksMadeField made) {
-            return new MasksMade(made.getMasks(), made.getCount());
-        } else if (field instanceof PublishedField published) {
-            return new Published(published.getSamples(), published.getCount());
-        } else if (field instanceof TrainedField trained) {
-            return new Trained(Fields.atLeast(0, "step", trained.getStep()));
-        }
-        return new Round(((RoundField) field).getRound());
+        return switch (field) {
+            case SteppedField stepped -> new Stepped(Fields.atLeast(0, "step", stepped.getStep()));
+            case SiteChangedField change -> {
+                var site = new SiteId(Fields.name("site", change.getSite()));
+                var state = ParticipationState.valueOf(change.getState().name());
+                yield new SiteChanged(site, new Participation(state, change.getReason()));
+            }
+            case StalledField stalled -> new Stalled(line(stalled.getReason()));
+            case DatasetWarningField warning -> new DatasetWarning(line(warning.getText()));
+            case MasksMadeField made -> new MasksMade(made.getMasks(), made.getCount());
+            case PublishedField published -> new Published(published.getSamples(), published.getCount());
+            case TrainedField trained -> new Trained(Fields.atLeast(0, "step", trained.getStep()));
+            default -> new Round(((RoundField) field).getRound());
+        };
     }
 
     /** One text, with up to four bytes per character. */

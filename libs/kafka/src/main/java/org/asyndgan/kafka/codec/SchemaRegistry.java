@@ -68,9 +68,9 @@ public final class SchemaRegistry implements AutoCloseable {
     static {
         // Avro instantiates only classes on a process-wide allow list.
         String messages = RunMessage.class.getPackageName();
-        ClassSecurityValidator.setGlobal(
-                ClassSecurityValidator.composite(ClassSecurityValidator.getGlobal(), type -> type.getPackageName()
-                        .equals(messages)));
+        ClassSecurityValidator.setGlobal(ClassSecurityValidator.composite(
+                ClassSecurityValidator.getGlobal(),
+                type -> type.getPackageName().equals(messages)));
     }
 
     private final RegistrySettings settings;
@@ -200,7 +200,7 @@ public final class SchemaRegistry implements AutoCloseable {
     public void close() {
         try {
             client.close();
-        } catch (IOException ignored) {
+        } catch (IOException _) {
             // The failure is harmless, because the connection is not used again.
         }
     }

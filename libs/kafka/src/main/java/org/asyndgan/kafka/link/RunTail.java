@@ -112,9 +112,10 @@ public final class RunTail<T> implements AutoCloseable {
             throw new IllegalStateException("Only a single topic can be read to its end, not " + topics.keySet());
         }
         Topic<?> only = topics.values().iterator().next();
-        reader.readUpTo(only, reader.end(only), record -> decode(record)
-                .map(Entry::value)
-                .ifPresent(consumer));
+        reader.readUpTo(
+                only,
+                reader.end(only),
+                record -> decode(record).map(Entry::value).ifPresent(consumer));
     }
 
     private Optional<Entry<T>> decode(ConsumerRecord<String, byte[]> record) {

@@ -96,8 +96,9 @@ public final class SiteErasure implements AutoCloseable {
     }
 
     private Optional<SyntheticSample> sampleAt(long offset) {
-        return reader.at(topics.samples(), offset).flatMap(record -> registry.read(topics.samples(), record.value())
-                .valid());
+        return reader.at(topics.samples(), offset)
+                .flatMap(record ->
+                        registry.read(topics.samples(), record.value()).valid());
     }
 
     /** Whether the site has a topic in this run, or the journal names it. */
@@ -147,10 +148,12 @@ public final class SiteErasure implements AutoCloseable {
         }
         if (holds(topics.dead(), letter -> letter.site().equals(Optional.of(site)))) {
             List<ProducerRecord<String, byte[]>> others = new ArrayList<>();
-            scan(topics.dead(), record -> registry.read(topics.dead(), record.value())
-                    .valid()
-                    .filter(letter -> !letter.site().equals(Optional.of(site)))
-                    .ifPresent(letter -> others.add(registry.record(topics.dead(), letter))));
+            scan(
+                    topics.dead(),
+                    record -> registry.read(topics.dead(), record.value())
+                            .valid()
+                            .filter(letter -> !letter.site().equals(Optional.of(site)))
+                            .ifPresent(letter -> others.add(registry.record(topics.dead(), letter))));
             empty(topics.dead());
             RunAdmin.send(link, topics.dead(), others.stream());
         }

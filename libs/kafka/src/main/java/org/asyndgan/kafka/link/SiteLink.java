@@ -241,9 +241,13 @@ public final class SiteLink implements SiteInbox, SiteOutbox, AutoCloseable {
     }
 
     private <T> void readAll(Topic<T> topic, ObjLongConsumer<T> consumer) {
-        scanner.scan(topic, 0, scanner.end(topic), record -> registry.read(topic, record.value())
-                .valid()
-                .ifPresent(value -> consumer.accept(value, record.offset())));
+        scanner.scan(
+                topic,
+                0,
+                scanner.end(topic),
+                record -> registry.read(topic, record.value())
+                        .valid()
+                        .ifPresent(value -> consumer.accept(value, record.offset())));
     }
 
     private <T> void write(Topic<T> topic, Collection<T> values) {

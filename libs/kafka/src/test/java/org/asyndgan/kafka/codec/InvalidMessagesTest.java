@@ -253,9 +253,11 @@ class InvalidMessagesTest {
             Object before = replace(message, path, value);
             assertThat(topic.decode(message))
                     .as("%s = %s", path, value)
-                    .isInstanceOfSatisfying(Decoded.Refused.class, refused -> assertThat(refused.reason())
-                            .contains(reason)
-                            .hasSizeLessThan(301));
+                    .isInstanceOfSatisfying(
+                            Decoded.Refused.class,
+                            refused -> assertThat(refused.reason())
+                                    .contains(reason)
+                                    .hasSizeLessThan(301));
             replace(message, path, before);
             assertThat(topic.decode(message)).isInstanceOf(Decoded.Valid.class);
         }

@@ -161,7 +161,7 @@ class InvalidRecordsIT {
         SiteLink honest = run.site(ST_MARY);
 
         honest.answer(gradient(ST_MARY, 0), 1);
-        until(() -> arrivals.get(arrivals.size() - 1).site().equals(ST_MARY), () -> generator.poll(arrivals::add));
+        until(() -> arrivals.getLast().site().equals(ST_MARY), () -> generator.poll(arrivals::add));
 
         assertThat(arrivals.size()).isLessThan(flood);
         generator.mute(MERCY, Source.ANSWERS);

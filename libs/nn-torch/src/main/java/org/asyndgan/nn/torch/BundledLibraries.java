@@ -36,6 +36,7 @@ final class BundledLibraries {
         }
     }
 
+    @SuppressWarnings("restricted") // the launcher enables native access
     private static void tryToLoad(File file) {
         try {
             System.load(file.getAbsolutePath());

@@ -26,7 +26,6 @@ import org.asyndgan.nn.layer.GlobalAveragePool;
 import org.asyndgan.nn.layer.InstanceNorm;
 import org.asyndgan.nn.layer.MaxPool;
 import org.asyndgan.nn.layer.Multiply;
-import org.asyndgan.nn.layer.Operator;
 import org.asyndgan.nn.layer.Padding;
 import org.asyndgan.nn.layer.PixelShuffle;
 import org.asyndgan.nn.layer.Pointwise;
@@ -71,62 +70,46 @@ final class ForwardPass {
     }
 
     private Tensor apply(Graph.Node node, List<Tensor> operands, boolean mayOverwrite) {
-        Operator operator = node.operator();
-        if (operator instanceof Constant constant) {
-            return libtorch.upload(constant.tensor());
-        }
-        Tensor x = operands.get(0);
-        if (operator instanceof Conv2d conv) {
-            return convolve(conv.geometry(), x, weights.leaf(conv.weight()), bias(conv.bias()));
-        } else if (operator instanceof ConvTranspose2d conv) {
-            return convolveTransposed(conv, x);
-        } else if (operator instanceof InstanceNorm norm) {
-            return instanceNorm(norm, x);
-        } else if (operator instanceof Pointwise pointwise) {
-            return activateInPlace(pointwise.activation(), mayOverwrite ? x : x.clone());
-        } else if (operator instanceof Dropout dropout) {
-            return sampleSeeds.length == 0 ? x : x.mul(dropoutFactors(dropout, x));
-        } else if (operator instanceof Add) {
-            return x.add(operands.get(1));
-        } else if (operator instanceof Multiply) {
-            return x.mul(operands.get(1));
-        } else if (operator instanceof Affine affine) {
-            return x.mul(new Scalar(affine.factor())).add(new Scalar(affine.offset()));
-        } else if (operator instanceof Elementwise elementwise) {
-            return switch (elementwise.kind()) {
-                case LOG -> x.log();
-                case RECIPROCAL -> x.reciprocal();
-                case SOFTPLUS -> torch.softplus(x);
-            };
-        } else if (operator instanceof Softmax) {
-            return x.softmax(CHANNELS);
-        } else if (operator instanceof BatchSum) {
-            return (node.result().channels() == 1 ? x.sum() : x.sum(0, HEIGHT, WIDTH)).reshape(1, -1, 1, 1);
-        } else if (operator instanceof FilmSilu) {
-            TensorVector modulation = operands.get(1).chunk(2, CHANNELS);
-            return torch.silu(modulation.get(1).addcmul(x, modulation.get(0).add(new Scalar(1.0))));
-        } else if (operator instanceof ChannelMix) {
-            Tensor matrices = operands.get(1).reshape(x.size(0), -1, x.size(CHANNELS));
-            return matrices.bmm(x.flatten(HEIGHT, WIDTH)).reshape(x.size(0), -1, x.size(HEIGHT), x.size(WIDTH));
-        } else if (operator instanceof Slice slice) {
-            return x.narrow(CHANNELS, slice.firstChannel(), node.result().channels());
-        } else if (operator instanceof PixelShuffle) {
-            return torch.pixel_shuffle(x, 2);
-        } else if (operator instanceof GlobalAveragePool) {
-            return x.mean(HEIGHT, WIDTH).reshape(x.size(0), -1, 1, 1);
-        } else if (operator instanceof Concat) {
-            return concat(x, operands.get(1));
-        } else if (operator instanceof AveragePool) {
-            return squares(x, 2).sum(3, 5).mul(new Scalar(0.25));
-        } else if (operator instanceof BinomialFilter filter) {
-            Tensor blurred = binomialSum(binomialSum(x, HEIGHT), WIDTH).mul(new Scalar(filter.blur() / 16));
-            return blurred.add(x.mul(new Scalar(filter.identity())));
-        } else if (operator instanceof MaxPool) {
-            return maxPool(x);
-        } else if (operator instanceof Upsample) {
-            return torch.upsample_nearest2d(x, 2 * x.size(HEIGHT), 2 * x.size(WIDTH));
-        }
-        throw new IllegalArgumentException("The torch backend does not support the operator " + operator);
+        Tensor x = operands.isEmpty() ? null : operands.getFirst(); // only a constant has none
+        return switch (node.operator()) {
+            case Constant constant -> libtorch.upload(constant.tensor());
+            case Conv2d conv -> convolve(conv.geometry(), x, weights.leaf(conv.weight()), bias(conv.bias()));
+            case ConvTranspose2d conv -> convolveTransposed(conv, x);
+            case InstanceNorm norm -> instanceNorm(norm, x);
+            case Pointwise pointwise -> activateInPlace(pointwise.activation(), mayOverwrite ? x : x.clone());
+            case Dropout dropout -> sampleSeeds.length == 0 ? x : x.mul(dropoutFactors(dropout, x));
+            case Add _ -> x.add(operands.get(1));
+            case Multiply _ -> x.mul(operands.get(1));
+            case Affine affine -> x.mul(new Scalar(affine.factor())).add(new Scalar(affine.offset()));
+            case Elementwise elementwise ->
+                switch (elementwise.kind()) {
+                    case LOG -> x.log();
+                    case RECIPROCAL -> x.reciprocal();
+                    case SOFTPLUS -> torch.softplus(x);
+                };
+            case Softmax _ -> x.softmax(CHANNELS);
+            case BatchSum _ -> (node.result().channels() == 1 ? x.sum() : x.sum(0, HEIGHT, WIDTH)).reshape(1, -1, 1, 1);
+            case FilmSilu _ -> {
+                TensorVector modulation = operands.get(1).chunk(2, CHANNELS);
+                yield torch.silu(modulation.get(1).addcmul(x, modulation.get(0).add(new Scalar(1.0))));
+            }
+            case ChannelMix _ -> {
+                Tensor matrices = operands.get(1).reshape(x.size(0), -1, x.size(CHANNELS));
+                yield matrices.bmm(x.flatten(HEIGHT, WIDTH)).reshape(x.size(0), -1, x.size(HEIGHT), x.size(WIDTH));
+            }
+            case Slice slice ->
+                x.narrow(CHANNELS, slice.firstChannel(), node.result().channels());
+            case PixelShuffle _ -> torch.pixel_shuffle(x, 2);
+            case GlobalAveragePool _ -> x.mean(HEIGHT, WIDTH).reshape(x.size(0), -1, 1, 1);
+            case Concat _ -> concat(x, operands.get(1));
+            case AveragePool _ -> squares(x, 2).sum(3, 5).mul(new Scalar(0.25));
+            case BinomialFilter filter -> {
+                Tensor blurred = binomialSum(binomialSum(x, HEIGHT), WIDTH).mul(new Scalar(filter.blur() / 16));
+                yield blurred.add(x.mul(new Scalar(filter.identity())));
+            }
+            case MaxPool _ -> maxPool(x);
+            case Upsample _ -> torch.upsample_nearest2d(x, 2 * x.size(HEIGHT), 2 * x.size(WIDTH));
+        };
     }
 
     private static Tensor convolve(Conv2d.Geometry geometry, Tensor x, Tensor kernel, TensorOptional bias) {

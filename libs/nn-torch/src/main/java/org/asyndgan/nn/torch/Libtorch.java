@@ -103,6 +103,7 @@ final class Libtorch {
         }
     }
 
+    @SuppressWarnings("restricted") // the launcher enables native access
     private static void requireGpu() {
         try {
             // tools/lab/gpu/run.sh unpacks the native libraries and sets this path.
@@ -133,7 +134,7 @@ final class Libtorch {
         return version == null ? "of an unknown version" : version;
     }
 
-    /** Returns a description, such as {@code libtorch 2.10.0-1.5.13 CPU AVX2}. */
+    /** Returns a description, such as {@code libtorch 2.13.0-1.5.14 CPU AVX2}. */
     String describe() {
         return description;
     }

@@ -123,7 +123,7 @@ final class TorchWeights implements Weights, AutoCloseable {
     public void assign(StoredVector from) {
         if (!(from instanceof TorchVector given)) {
             assign(from.asArray());
-        } else if (given.content() != content) {
+        } else if (!given.content().equals(content)) {
             libtorch.run(() -> values.copy_(given.numbers()));
             content = given.content();
         }

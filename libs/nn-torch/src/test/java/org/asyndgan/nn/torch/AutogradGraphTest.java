@@ -63,9 +63,10 @@ class AutogradGraphTest {
                                 x -> x.apply(
                                         new InstanceNorm(x.parameters(), "a", CHANNELS, Activation.TANH, SCALES)))),
                         Stream.of(Activation.values())
-                                .map(activation ->
-                                        new TestedLayer("activation " + activation, 6, x -> conv(x).activate(activation)
-                                                .activate(activation))),
+                                .map(activation -> new TestedLayer(
+                                        "activation " + activation,
+                                        6,
+                                        x -> conv(x).activate(activation).activate(activation))),
                         joins(),
                         products(),
                         resizings())
@@ -118,20 +119,25 @@ class AutogradGraphTest {
                     Value y = conv(x);
                     return y.activate(Activation.TANH).plus(y);
                 }),
-                new TestedLayer("activation after a norm", 4, x -> x.norm("n", Activation.NONE, SCALES)
-                        .activate(Activation.TANH)),
+                new TestedLayer(
+                        "activation after a norm",
+                        4,
+                        x -> x.norm("n", Activation.NONE, SCALES).activate(Activation.TANH)),
                 new TestedLayer("input joined", 4, x -> conv(x).concat(x)),
-                new TestedLayer("input joined to smaller maps", 8, x -> conv(x).maxPool()
-                        .maxPool()
-                        .concat(x.averagePool().averagePool())));
+                new TestedLayer(
+                        "input joined to smaller maps",
+                        8,
+                        x -> conv(x).maxPool().maxPool().concat(x.averagePool().averagePool())));
     }
 
     private static Stream<TestedLayer> products() {
         return Stream.of(
                 new TestedLayer("multiplication", 4, x -> conv(x).times(x).minus(x.times(0.5f))),
                 new TestedLayer("softmax and log", 4, x -> conv(x).softmax().log()),
-                new TestedLayer("division by softplus", 4, x -> conv(x).dividedBy(
-                                x.softplus().plus(1))),
+                new TestedLayer(
+                        "division by softplus",
+                        4,
+                        x -> conv(x).dividedBy(x.softplus().plus(1))),
                 new TestedLayer("sums", 4, x -> conv(x).sumPerChannel().concat(x.sum())),
                 new TestedLayer("SiLU", 4, x -> conv(x).silu()),
                 new TestedLayer("FiLM and SiLU", 4, x -> x.filmSilu(vector(x, 2 * CHANNELS))),

@@ -117,7 +117,8 @@ class BackendsAgreeTest {
                         ExampleTensors.inputs(kind, new BatchShape(BATCH, SIDE, SIDE), shape -> random(1, shape));
                 NamedTensors y = network.forward(x, 17L + step, 4711);
                 NamedTensors dy = NamedTensors.generate(
-                        y.names(), name -> random(2, y.get(name).shape())
+                        y.names(),
+                        name -> random(2, y.get(name).shape())
                                 .times(1.0 / y.get(name).size()));
                 network.parameters().zeroGradients();
                 network.accumulateGradients(dy);

@@ -84,7 +84,7 @@ public final class HeapWeights implements Weights {
     @Override
     public void assign(StoredVector from) {
         Object given = ((HeapVector) from).content();
-        if (given != content) {
+        if (!given.equals(content)) {
             assign(from.asArray(), given);
         }
     }
@@ -129,7 +129,7 @@ public final class HeapWeights implements Weights {
             for (int i = from; i < to; i++) {
                 firstMoment[i] = beta * firstMoment[i] + (1 - beta) * gradients[i];
             }
-            int outputs = tensor.shape().get(tensor.shape().size() - 1);
+            int outputs = tensor.shape().getLast();
             Matrix direction = Matrix.copyOf(firstMoment, from, tensor.size() / outputs, outputs);
             float[] x = direction.values();
             float lookAhead = (float) step.lookAhead();

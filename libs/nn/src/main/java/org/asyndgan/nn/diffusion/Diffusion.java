@@ -84,7 +84,7 @@ public final class Diffusion {
     public static float[] trainingLevels(RandomGenerator random, int batch) {
         float[] sigmas = new float[batch];
         for (int i = 0; i < batch; i++) {
-            double probability = (i + Math.max(1e-3, Math.min(0.999, random.nextDouble()))) / batch;
+            double probability = (i + Math.clamp(random.nextDouble(), 1e-3, 0.999)) / batch;
             sigmas[i] = (float) StrictMath.exp(LOG_SIGMA_MEAN + LOG_SIGMA_DEVIATION * normalQuantile(probability));
         }
         return sigmas;

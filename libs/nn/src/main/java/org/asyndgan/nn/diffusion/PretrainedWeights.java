@@ -116,7 +116,7 @@ public final class PretrainedWeights {
     }
 
     private static int outputs(Parameter tensor) {
-        return tensor.shape().get(tensor.shape().size() - 1);
+        return tensor.shape().getLast();
     }
 
     private static IntUnaryOperator inputsOf(Parameter tensor, Denoiser architecture) {

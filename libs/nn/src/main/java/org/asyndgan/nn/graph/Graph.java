@@ -88,7 +88,7 @@ public final class Graph {
         var node = new Node(operator, List.of(operands), new Value(this, channels));
         producers.put(node.result(), node);
         for (Value operand : operands) {
-            consumers.computeIfAbsent(operand, unused -> new ArrayList<>()).add(node);
+            consumers.computeIfAbsent(operand, _ -> new ArrayList<>()).add(node);
         }
         return node.result();
     }

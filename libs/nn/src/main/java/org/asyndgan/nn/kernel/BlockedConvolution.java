@@ -139,9 +139,9 @@ final class BlockedConvolution implements ConvolutionKernel, AutoCloseable {
         return IS_VECTORISED.computeIfAbsent(shape, BlockedConvolution::hasNoReferencePass);
     }
 
-    @SuppressWarnings({"unchecked", "try"}) // PointerScope takes generic varargs, and works by being open.
+    @SuppressWarnings("unchecked") // PointerScope takes generic varargs.
     private static boolean hasNoReferencePass(ConvolutionShape shape) {
-        try (var unused = new PointerScope(memory.desc.class, primitive_desc_base.class)) {
+        try (var _ = new PointerScope(memory.desc.class, primitive_desc_base.class)) {
             var plan = new Plan(shape);
             return Stream.of(plan.forward, plan.backwardInput, plan.backwardWeight)
                     .noneMatch(pass -> pass.impl_info_str().getString().startsWith("ref"));

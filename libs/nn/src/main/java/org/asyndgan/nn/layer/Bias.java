@@ -30,8 +30,8 @@ record Bias(ParameterVector parameters, Optional<Parameter> parameter) {
 
     /** Accumulates the bias gradient, ∂L/∂bias[o] = Σ ∂L/∂y[b, o, i, j]. */
     void addGradient(FeatureMaps dy) {
-        parameter.ifPresent(
-                bias -> ParallelFor.share(dy.channels(), (long) dy.batch() * dy.channels() * dy.plane(), (from, to) -> {
+        parameter.ifPresent(bias ->
+                ParallelFor.share(dy.channels(), (long) dy.batch() * dy.channels() * dy.plane(), (from, to) -> {
                     for (int channel = from; channel < to; channel++) {
                         double sum = 0;
                         for (int row = 0; row < dy.batch(); row++) {

@@ -109,7 +109,7 @@ final class GraphNetwork implements Network {
     /** Checks gradients against the last forward pass, and fills in zeros for the missing ones. */
     private NamedTensors complete(NamedTensors outputGradients) {
         requireOpen();
-        if (last == null || last.weights != execution.weights().content()) {
+        if (last == null || !last.weights.equals(execution.weights().content())) {
             throw new IllegalStateException("The " + name()
                     + (last == null
                             ? " has no forward pass to backpropagate"

@@ -90,7 +90,7 @@ class NetworkContractTest {
 
         // All gradients are now non-finite, starting from the output.
         var layout = generator.parameters().layout();
-        String last = layout.get(layout.size() - 1).name();
+        String last = layout.getLast().name();
         assertThat(generator.parameters().originOfNonFinite())
                 .isEqualTo(" (originating in the gradient of " + last + ")");
     }

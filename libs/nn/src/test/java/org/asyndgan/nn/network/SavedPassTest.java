@@ -27,9 +27,11 @@ class SavedPassTest {
     static Stream<Kind> kinds() {
         return Stream.of(
                 new Kind("generator", SavedPassTest::generator),
-                new Kind("default discriminator", () -> DiscriminatorKind.MULTI_SCALE
-                        .architecture(2, 2, 16, 3)
-                        .open(2)),
+                new Kind(
+                        "default discriminator",
+                        () -> DiscriminatorKind.MULTI_SCALE
+                                .architecture(2, 2, 16, 3)
+                                .open(2)),
                 new Kind(
                         "three heads",
                         () -> new ExampleDiscriminator(new DiscriminatorArchitecture.Options(2, 2, 4, 3)).open(1)),

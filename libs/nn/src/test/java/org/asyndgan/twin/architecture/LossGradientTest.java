@@ -63,9 +63,10 @@ class LossGradientTest {
         DoubleTensor logits = logits(2, 3, 2, 3);
         int[] classes = {0, 1, 2, 2, 1, 0, 1, 1, 0, 0, 0, 2};
 
-        compare(logits, MarginalLoss.evaluate(logits, classes, List.of()).gradient(), z -> MarginalLoss.evaluate(
-                        z, classes, List.of())
-                .value());
+        compare(
+                logits,
+                MarginalLoss.evaluate(logits, classes, List.of()).gradient(),
+                z -> MarginalLoss.evaluate(z, classes, List.of()).value());
     }
 
     @ParameterizedTest
@@ -152,8 +153,10 @@ class LossGradientTest {
     private static void compareEach(NamedTensors outputs, Function<NamedTensors, Loss.Result> loss) {
         NamedTensors gradient = loss.apply(outputs).gradient();
         for (String name : outputs.names()) {
-            compare(outputs.get(name), gradient.get(name), z -> loss.apply(outputs.with(name, z))
-                    .value());
+            compare(
+                    outputs.get(name),
+                    gradient.get(name),
+                    z -> loss.apply(outputs.with(name, z)).value());
         }
     }
 

@@ -16,8 +16,9 @@ class InPlaceGradientTest {
     private static final int CHANNELS = 2;
 
     static Stream<Arguments> combinations() {
-        return Stream.of(Container.values()).flatMap(container -> Stream.of(Part.values())
-                .flatMap(first -> Stream.of(Part.values()).map(last -> Arguments.of(container, first, last))));
+        return Stream.of(Container.values())
+                .flatMap(container -> Stream.of(Part.values())
+                        .flatMap(first -> Stream.of(Part.values()).map(last -> Arguments.of(container, first, last))));
     }
 
     @ParameterizedTest(name = "{0} of {1} and {2}")

@@ -104,7 +104,7 @@ public record ClassColours(ClassTable table, boolean hasBody) {
         Graphics2D measuring = sheet.createGraphics();
         List<Point> places = places(entries, measuring.getFontMetrics(font), sheet);
         measuring.dispose();
-        int height = places.get(places.size() - 1).y + LINE_HEIGHT;
+        int height = places.getLast().y + LINE_HEIGHT;
         var result = new BufferedImage(sheet.getWidth(), height, BufferedImage.TYPE_INT_RGB);
         Graphics2D graphics = result.createGraphics();
         graphics.drawImage(sheet, 0, 0, null);

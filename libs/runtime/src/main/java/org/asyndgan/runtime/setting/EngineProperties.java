@@ -14,7 +14,8 @@ import org.asyndgan.nn.backend.Engine;
 @Introspected
 @ConfigurationProperties("asyndgan.engine")
 public record EngineProperties(
-        @Bindable(defaultValue = "nd4j") String backend, @Bindable(defaultValue = "cpu") String device) {
+        @Bindable(defaultValue = "nd4j") String backend,
+        @Bindable(defaultValue = "cpu") String device) {
 
     /** Selects this backend for the process; 0 threads keeps the default. Call it before opening a network. */
     public void activate(int threads) {

@@ -21,11 +21,13 @@ import java.util.List;
 @ConfigurationProperties(HttpProperties.PREFIX)
 public record HttpProperties(
         @Bindable(defaultValue = "127.0.0.1") String host,
+
         @Flag(name = "http-port", value = "Port for /health, /prometheus and the page; 0 picks a free port.")
-                @Bindable(defaultValue = "0")
-                @Min(0)
-                @Max(65535)
-                int port,
+        @Bindable(defaultValue = "0")
+        @Min(0)
+        @Max(65535)
+        int port,
+
         @Nullable List<String> allowedHosts,
         @Bindable(defaultValue = "0s") Duration linger) {
 

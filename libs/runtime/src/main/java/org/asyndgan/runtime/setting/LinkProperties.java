@@ -24,12 +24,21 @@ import org.asyndgan.kafka.log.LinkSettings;
 @ConfigurationProperties(LinkProperties.PREFIX)
 public record LinkProperties(
         @Flag(label = "NAME", value = "Name of the federation, used as the prefix of all its topics.")
-                @Bindable(defaultValue = LinkSettings.DEFAULT_FEDERATION)
-                String federation,
-        @Flag(label = "HOST:PORT,...", value = "Kafka brokers.") @Nullable String brokers,
-        @Flag(label = "URL", value = "Schema registry, such as http://registry:8081.") @Nullable String registry,
-        @Nullable @MapFormat(transformation = MapTransformation.FLAT) Map<String, String> kafka,
-        @Nullable @MapFormat(transformation = MapTransformation.FLAT) Map<String, String> registryClient,
+        @Bindable(defaultValue = LinkSettings.DEFAULT_FEDERATION)
+        String federation,
+
+        @Flag(label = "HOST:PORT,...", value = "Kafka brokers.") @Nullable
+        String brokers,
+
+        @Flag(label = "URL", value = "Schema registry, such as http://registry:8081.") @Nullable
+        String registry,
+
+        @Nullable @MapFormat(transformation = MapTransformation.FLAT)
+        Map<String, String> kafka,
+
+        @Nullable @MapFormat(transformation = MapTransformation.FLAT)
+        Map<String, String> registryClient,
+
         @Bindable(defaultValue = "false") boolean dangerouslyAllowPlainText) {
 
     static final String PREFIX = "asyndgan.link";

@@ -13,19 +13,23 @@ import org.asyndgan.protocol.RunSettings;
 @ConfigurationProperties(WorkerProperties.PREFIX)
 public record WorkerProperties(
         @Flag(
-                        label = "NAME",
-                        value = "Name of the run. Required for the generator; other workers default to the"
-                                + " latest run. The trainer waits for the next if its rounds are over.")
-                @Nullable
-                String run,
+                label = "NAME",
+                value = "Name of the run. Required for the generator; other workers default to the"
+                        + " latest run. The trainer waits for the next if its rounds are over.")
+        @Nullable
+        String run,
+
         @Flag(label = "DIR", value = "Folder for snapshots and other state, with one subfolder per run.")
-                @Bindable(defaultValue = WorkerProperties.DEFAULT_STATE)
-                String state,
+        @Bindable(defaultValue = WorkerProperties.DEFAULT_STATE)
+        String state,
+
         @Flag("Number of compute threads; 0 uses OMP_NUM_THREADS or all processors. A replay needs the same number.")
-                @Bindable(defaultValue = "0")
-                @Min(0)
-                int threads,
-        @Flag("Exits when the parent process exits.") @Bindable(defaultValue = "false") boolean exitWithParent) {
+        @Bindable(defaultValue = "0")
+        @Min(0)
+        int threads,
+
+        @Flag("Exits when the parent process exits.") @Bindable(defaultValue = "false")
+        boolean exitWithParent) {
 
     public static final String DEFAULT_STATE = "state";
 

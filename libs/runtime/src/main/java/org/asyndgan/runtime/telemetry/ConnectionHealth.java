@@ -40,14 +40,14 @@ public final class ConnectionHealth implements HealthIndicator {
     /** Starts polling, and a daily expiry check of the client certificate. Call it once. */
     public void watch(LinkSettings link) {
         ClientCertificate.of(link.broker()).ifPresent(this::watchExpiry);
-        var unused = poller.scheduleWithFixedDelay(() -> poll(link), 1, 5, TimeUnit.SECONDS);
+        var _ = poller.scheduleWithFixedDelay(() -> poll(link), 1, 5, TimeUnit.SECONDS);
     }
 
     private void watchExpiry(ClientCertificate certificate) {
         Gauge.builder("asyndgan.certificate.left", () -> certificate.daysLeft(Instant.now()))
                 .baseUnit("days")
                 .register(meters);
-        var unused = poller.scheduleWithFixedDelay(
+        var _ = poller.scheduleWithFixedDelay(
                 () -> certificate.warning(Instant.now()).ifPresent(LOG::warn), 0, 1, TimeUnit.DAYS);
     }
 

@@ -200,15 +200,14 @@ public final class AttackCommand implements Callable<Integer> {
         }
 
         void requireHas(Part part) {
-            boolean hasPart =
-                    switch (part) {
-                        case MASKS -> !run.generator().realMasks();
-                        case COPIES -> run.draftSteps() > 0 && sites.size() > 1;
-                        case GUARD -> run.draftSteps() > 0;
-                        case WEIGHTS -> run.hasRounds();
-                        case DENOISER, GRADIENTS -> finished.isPresent();
-                        case ROUNDS -> finished.isPresent() && run.hasRounds();
-                    };
+            boolean hasPart = switch (part) {
+                case MASKS -> !run.generator().realMasks();
+                case COPIES -> run.draftSteps() > 0 && sites.size() > 1;
+                case GUARD -> run.draftSteps() > 0;
+                case WEIGHTS -> run.hasRounds();
+                case DENOISER, GRADIENTS -> finished.isPresent();
+                case ROUNDS -> finished.isPresent() && run.hasRounds();
+            };
             require(hasPart, "--on " + part + " needs " + part.requirement);
         }
 

@@ -57,6 +57,6 @@ record ImageDescent(int queries, double stepSize, double smoothing, double jitte
     }
 
     static float clip(double value) {
-        return (float) Math.max(-1, Math.min(1, value));
+        return (float) Math.clamp(value, -1, 1);
     }
 }

@@ -57,7 +57,7 @@ final class LinkageTrial {
                             one.patient(), order[patients.indexOf(one.patient())] % SPLITS != heldOut, one.mask()))
                     .toList();
             for (Attack attack : attack(run, choice.organs(), candidates)) {
-                aucs.computeIfAbsent(attack.name(), unused -> new DoubleSummaryStatistics())
+                aucs.computeIfAbsent(attack.name(), _ -> new DoubleSummaryStatistics())
                         .accept(attack.auc().value());
             }
         }

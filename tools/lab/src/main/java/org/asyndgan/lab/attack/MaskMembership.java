@@ -80,7 +80,7 @@ public final class MaskMembership {
                 attacks.addAll(attack("smaller labels", k -> k == largest ? 0 : k, alignment));
             }
         }
-        return attacks;
+        return List.copyOf(attacks);
     }
 
     private int largestClass(int classes) {
@@ -124,14 +124,15 @@ public final class MaskMembership {
         List<Attack> attacks = new ArrayList<>(List.of(
                 evaluate(name + "best", all, best),
                 evaluate(name + "calibrated", all, residual(all.size(), best, i -> all.get(i).bestReal)),
-                evaluate(name + "mean", all, residual(all.size(), mean, i -> all.get(i)
-                        .heldOut
-                        .getAverage()))));
+                evaluate(
+                        name + "mean",
+                        all,
+                        residual(all.size(), mean, i -> all.get(i).heldOut.getAverage()))));
         if (!spanning.isEmpty()) {
             MaskSpan span = new MaskSpan(spanning);
             attacks.add(evaluate(name + "span", all, i -> span.explained(all.get(i).sketch)));
         }
-        return attacks;
+        return List.copyOf(attacks);
     }
 
     /** A mask's sketch and, for an upright volume, that with the slices reversed, since principal axes have no direction. */

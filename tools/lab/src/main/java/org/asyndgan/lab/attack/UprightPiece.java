@@ -38,10 +38,12 @@ final class UprightPiece {
         BitSet piece = all.largest();
         double[] spacing = {mask.depth() == 1 ? 0.01 : sliceDistance, 1, 1};
         double[] centre = new double[3];
-        Arrays.setAll(centre, axis -> piece.stream()
-                .map(p -> all.coordinate(p, axis))
-                .average()
-                .orElse(0));
+        Arrays.setAll(
+                centre,
+                axis -> piece.stream()
+                        .map(p -> all.coordinate(p, axis))
+                        .average()
+                        .orElse(0));
         double[][] covariance = new double[3][3];
         for (int i = 0; i < 9; i++) {
             int row = i / 3;

@@ -44,25 +44,19 @@ record Kill(String victim, Phase phase, long at, Duration delay, boolean isGrace
         List<Kill> kills = new ArrayList<>();
         for (Phase phase : Phase.values()) {
             int share = phase.shareOf(count);
-            long[] moments =
-                    switch (phase) {
-                        case DENOISER, MASKS -> random.longs(share, 1, 2).toArray();
-                        case DRAFT ->
-                            random.longs(share, 1, draft - QUIET_STEPS + 1)
-                                    .sorted()
-                                    .toArray();
-                        case REFINER ->
-                            random.longs(share, draft + 1, run.settings().steps() - QUIET_STEPS + 1)
-                                    .sorted()
-                                    .toArray();
-                        case PUBLISHING ->
-                            random.longs(share, 1, SAMPLES_PER_KILL).toArray();
-                        case UNET -> random.longs(share, 1, MAX_UNET_STEP).toArray();
-                        case ROUNDS ->
-                            random.longs(share, 1, run.settings().finalRound())
-                                    .sorted()
-                                    .toArray();
-                    };
+            long[] moments = switch (phase) {
+                case DENOISER, MASKS -> random.longs(share, 1, 2).toArray();
+                case DRAFT ->
+                    random.longs(share, 1, draft - QUIET_STEPS + 1).sorted().toArray();
+                case REFINER ->
+                    random.longs(share, draft + 1, run.settings().steps() - QUIET_STEPS + 1)
+                            .sorted()
+                            .toArray();
+                case PUBLISHING -> random.longs(share, 1, SAMPLES_PER_KILL).toArray();
+                case UNET -> random.longs(share, 1, MAX_UNET_STEP).toArray();
+                case ROUNDS ->
+                    random.longs(share, 1, run.settings().finalRound()).sorted().toArray();
+            };
             for (int i = 0; i < share; i++) {
                 List<String> victims = victims(phase, i == 0);
                 // All masks are shared within a fraction of a second.

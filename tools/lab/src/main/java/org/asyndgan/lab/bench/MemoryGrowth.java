@@ -22,8 +22,9 @@ final class MemoryGrowth {
     void sample(String role, long pid) {
         kibBySecond
                 .computeIfAbsent(role + " (pid " + pid + ")", process -> new TreeMap<>())
-                .computeIfAbsent(Duration.ofNanos(System.nanoTime()).toSeconds(), second -> ResidentMemory.kib(pid)
-                        .orElse(0L));
+                .computeIfAbsent(
+                        Duration.ofNanos(System.nanoTime()).toSeconds(),
+                        second -> ResidentMemory.kib(pid).orElse(0L));
     }
 
     /** Returns one description per process whose memory grew. */
@@ -33,7 +34,7 @@ final class MemoryGrowth {
             List<Long> kib = samples.values().stream().filter(size -> size > 0).toList();
             if (kib.size() >= MIN_SECONDS) {
                 long halfWay = kib.get(kib.size() / 2);
-                long last = kib.get(kib.size() - 1);
+                long last = kib.getLast();
                 if (last > halfWay * MAX_GROWTH + SLACK_KIB) {
                     leaks.add(process + " grew from " + (halfWay >> 10) + " to " + (last >> 10) + " MiB");
                 }

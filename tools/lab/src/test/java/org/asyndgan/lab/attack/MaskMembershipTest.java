@@ -115,8 +115,9 @@ class MaskMembershipTest {
                         "p" + i, i < members, head(i, published.get(0).depth(), 0)))
                 .toList();
         return new MaskMembership(candidates, published, 1)
-                .attack(new ClassLayout(2, true)).stream().collect(Collectors.toMap(Attack::name, attack -> attack.auc()
-                        .value()));
+                .attack(new ClassLayout(2, true)).stream()
+                        .collect(Collectors.toMap(
+                                Attack::name, attack -> attack.auc().value()));
     }
 
     /** A body and a lesion with the patient's own wavy outlines. The lesion is moved down by {@code shift}. */

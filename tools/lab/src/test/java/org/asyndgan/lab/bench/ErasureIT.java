@@ -76,9 +76,10 @@ class ErasureIT {
             List<String> traces = new ArrayList<>(tracesOf(WEST));
             traces.removeAll(tracesOf(EAST));
             traces.add("a letter about west");
-            await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> assertThat(placesWith(traces))
-                    .contains("asyndgan.masks.west.erased", "asyndgan.dead.centre.erased")
-                    .anyMatch(place -> place.startsWith("snapshot-")));
+            await().atMost(Duration.ofMinutes(1))
+                    .untilAsserted(() -> assertThat(placesWith(traces))
+                            .contains("asyndgan.masks.west.erased", "asyndgan.dead.centre.erased")
+                            .anyMatch(place -> place.startsWith("snapshot-")));
 
             assertThat(erase(stack)).contains("Waiting for the generator", "What cannot be removed");
             assertThat(placesWith(traces)).isEmpty();
@@ -116,7 +117,7 @@ class ErasureIT {
     }
 
     private long step() {
-        return journal.isEmpty() ? 0 : journal.get(journal.size() - 1).made().step();
+        return journal.isEmpty() ? 0 : journal.getLast().made().step();
     }
 
     /** Follows the journal until the condition holds, and fails if the generator exits before. */

@@ -129,7 +129,8 @@ class FourProcessesIT {
         }
         assertThat(monitor.get(WorkerCommands.GENERATOR, "/prometheus")).contains("asyndgan_generator_steps_total");
         assertThat(monitor.get("site-west", "/prometheus")).contains("asyndgan_site_answers_total{site=\"west\"");
-        monitor.until("the trainer's wait", () -> monitor.get(WorkerCommands.SEGMENTER, "/health")
-                .contains("synthetic data set"));
+        monitor.until(
+                "the trainer's wait",
+                () -> monitor.get(WorkerCommands.SEGMENTER, "/health").contains("synthetic data set"));
     }
 }

@@ -49,8 +49,7 @@ class ComparisonTest {
     @TempDir
     private Path folder;
 
-    private RunSettings run = RunSettings.fromJson(
-            """
+    private RunSettings run = RunSettings.fromJson("""
             {"mode": "SYNC", "steps": 2, "image": {"size": 16},
              "generator": {"kind": "DIRECT", "width": 4, "blocks": 1, "dropout": 0.5},
              "discriminator": {"width": 4, "augmented": true},
@@ -250,8 +249,7 @@ class ComparisonTest {
     private List<UNetScore> run(String out, String... sets) {
         Comparison comparison = comparison(out);
         // Real images stand in for a generator's.
-        SiteDataset last = SiteDataset.load(
-                data().trainingSites().get(data().trainingSites().size() - 1), run.classTable(), run.dataset());
+        SiteDataset last = SiteDataset.load(data().trainingSites().getLast(), run.classTable(), run.dataset());
         List<TrainingSample> synthetic = LazyList.concat(Collections.nCopies(8, SegmentationData.windows(run, last)));
         return allSets().stream()
                 .filter(set -> sets.length == 0 || List.of(sets).contains(set.name()))

@@ -45,9 +45,7 @@ class FinishedRunTest {
         for (String site : SITES) {
             Squares.write(folder.resolve("data/" + site), 16, 30, new SplittableRandom(SITES.indexOf(site)));
         }
-        Path runFile = Files.writeString(
-                folder.resolve("run.json"),
-                """
+        Path runFile = Files.writeString(folder.resolve("run.json"), """
                 {"steps": 6, "draft": {"steps": 3, "siteSteps": 2, "unchecked": true},
                  "segmentation": {"steps": 40, "batchSize": 4, "width": 4, "depth": 1}}""");
         String[] train = {
@@ -67,7 +65,7 @@ class FinishedRunTest {
 
         assertThat(rows).extracting(row -> row.get(0)).contains("synthetic", "final", "fedavg", "real-all");
         assertThat(dice(rows, "final")).isGreaterThan(dice(rows, "synthetic"));
-        assertThat(rows.get(rows.size() - 1))
+        assertThat(rows.getLast())
                 .hasSize(7)
                 .startsWith("r")
                 .filteredOn(cell -> cell.matches("\\d\\.\\d{3}"))
@@ -112,8 +110,9 @@ class FinishedRunTest {
                 "quality",
                 Stream.of(Stage.values()).map(stage -> "--stages=" + stage).toArray(String[]::new));
 
-        assertThat(Stage.values()).allSatisfy(stage -> assertThat(run.path().resolve("stages/" + stage + ".png"))
-                .isNotEmptyFile());
+        assertThat(Stage.values())
+                .allSatisfy(stage -> assertThat(run.path().resolve("stages/" + stage + ".png"))
+                        .isNotEmptyFile());
         GeneratorFile generator = GeneratorFile.read(RunFolder.findResult(run.path(), GeneratorFile.NAME));
         var images = new StageImages(run, LocalData.of(run), generator, run.run(), generator.sites());
         assertThat(LazyList.concat(images.of(Stage.REFINER)))

@@ -136,8 +136,9 @@ class DeviceTrainingTest {
     }
 
     private static void assertClose(List<FloatTensor> actual, List<FloatTensor> expected) {
-        assertThat(actual).zipSatisfy(expected, (own, other) -> assertThat(
-                        own.plus(-1, other).norm())
-                .isLessThan(1e-4 * other.norm()));
+        assertThat(actual)
+                .zipSatisfy(
+                        expected,
+                        (own, other) -> assertThat(own.plus(-1, other).norm()).isLessThan(1e-4 * other.norm()));
     }
 }
