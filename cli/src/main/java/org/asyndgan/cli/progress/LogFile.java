@@ -2,6 +2,8 @@ package org.asyndgan.cli.progress;
 
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.joran.JoranConfigurator;
+import ch.qos.logback.classic.sift.MDCBasedDiscriminator;
+import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.joran.spi.JoranException;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -43,6 +45,14 @@ public final class LogFile {
     /** Sends what the calling thread logs to a file of its own. */
     public static void ofThisThread(Path file) {
         MDC.put("logFile", file.toString());
+    }
+
+    /** Reads the path that {@link #ofThisThread} has set. Logback's own class ignores values with a slash. */
+    public static final class PathDiscriminator extends MDCBasedDiscriminator {
+        @Override
+        public String getDiscriminatingValue(ILoggingEvent event) {
+            return event.getMDCPropertyMap().getOrDefault(getKey(), getDefaultValue());
+        }
     }
 
     /** Logs to a temporary file, unless logging is configured already. */

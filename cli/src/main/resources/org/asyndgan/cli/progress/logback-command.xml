@@ -2,7 +2,7 @@
   <!-- The log of the command and its broker. A worker's thread names a file of its own. -->
   <statusListener class="ch.qos.logback.core.status.NopStatusListener"/>
   <appender name="LOG" class="ch.qos.logback.classic.sift.SiftingAppender">
-    <discriminator>
+    <discriminator class="org.asyndgan.cli.progress.LogFile$PathDiscriminator">
       <key>logFile</key>
       <defaultValue>${org.asyndgan.log:-${java.io.tmpdir}/asyndgan.log}</defaultValue>
     </discriminator>

@@ -10,6 +10,8 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 class LogFileTest {
 
@@ -34,6 +36,23 @@ class LogFileTest {
                 .isEqualTo("rw-------");
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(log.getParent())))
                 .isEqualTo("rwx------");
+    }
+
+    @Test
+    void aThreadLogsToItsOwnFile(@TempDir Path folder) throws Exception {
+        LogFile.at(folder.resolve("command.log"));
+        Logger log = LoggerFactory.getLogger(LogFileTest.class);
+
+        Thread.ofPlatform()
+                .start(() -> {
+                    LogFile.ofThisThread(folder.resolve("site.log"));
+                    log.info("of the site");
+                })
+                .join();
+        log.info("of the command");
+
+        assertThat(folder.resolve("site.log")).content().contains("of the site").doesNotContain("of the command");
+        assertThat(folder.resolve("command.log")).content().contains("of the command");
     }
 
     private static String configuration(String argument) throws IOException {
