@@ -44,7 +44,7 @@ public final class Settings {
         KnownSettings.require(arguments.kit());
         requireKnown(arguments.flags());
         try (ApplicationContext context = start(kind, arguments, beans)) {
-            // Micronaut also loads files on its own, such as config/application.yml.
+            // Micronaut also loads the files in MICRONAUT_CONFIG_FILES.
             context.getEnvironment().getPropertySources().forEach(KnownSettings::require);
             KnownSettings.COMPONENTS.forEach(setting -> requireReadable(setting, context.getEnvironment()));
             return action.apply(context.getBean(root));
@@ -58,6 +58,9 @@ public final class Settings {
         return ApplicationContext.builder(kind)
                 .deduceEnvironment(false)
                 .banner(false)
+                // Micronaut would hide the names in ./config and in imported files from the check.
+                .overrideConfigLocations("classpath:/")
+                .configImport(false)
                 .propertySources(
                         PropertySource.of("flags", arguments.flags(), FLAGS_ORDER),
                         PropertySource.of("kit", arguments.kit(), KIT_ORDER))

@@ -108,6 +108,19 @@ class SettingsTest {
     }
 
     @Test
+    void readsNoFileThatItCannotCheck(@TempDir Path folder) throws IOException {
+        Path imported = Files.writeString(folder.resolve("imported.yml"), "asyndgan.http.port: 1234");
+        Path file = Files.writeString(folder.resolve("named.yml"), "micronaut.config.import: " + imported.toUri());
+        System.setProperty("micronaut.config.files", file.toString());
+        try {
+            assertThat(Settings.bind(arguments(Map.of()), HttpProperties.class).port())
+                    .isZero();
+        } finally {
+            System.clearProperty("micronaut.config.files");
+        }
+    }
+
+    @Test
     void keepsStateByRunAndWorker() {
         WorkerProperties worker = Settings.bind(arguments(Map.of()), WorkerProperties.class);
 
