@@ -94,7 +94,7 @@ public record ClassColours(ClassTable table, boolean hasBody) {
         try {
             return renderBelow(sheet, new Font(Font.SANS_SERIF, Font.PLAIN, FONT_SIZE));
         } catch (LinkageError | InternalError | RuntimeException e) {
-            LOG.warn("The picture gets no legend. Install fontconfig and any font. because={}", e.toString());
+            LOG.warn("The picture gets no legend. Install fontconfig, HarfBuzz and a font. because={}", e.toString());
             return sheet;
         }
     }
