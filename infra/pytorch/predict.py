@@ -99,20 +99,49 @@ def picture_window(picture):
     return low - below, high + extra - below
 
 
-def normalise(volume, channel, window=percentile_window):
-    """Maps a channel to [-1, 1] by its rule, such as T1:percentile, CT:-160..240 or PET:fixed:0..20."""
-    if np.nanmin(volume) == np.nanmax(volume):  # A constant channel counts as missing.
-        return np.full(volume.shape, -1.0)
+def smooth_curve(low: float, high: float, is_ct: bool) -> tuple[np.ndarray, np.ndarray]:
+    """The knots of the mapping SMOOTH, in the channel's unit and in [-1, 1]."""
+    centre, scale = (low + high) / 2 if is_ct else np.clip(0, low, high), (high - low) / 4
+    ends = np.array([min(-1000, low), max(3000, high)] if is_ct else [low, low + 10 * (high - low)])
+    first, last = np.arcsinh((ends - centre) / scale)
+    steps = np.linspace(first, last, 513)
+    units = centre + scale * np.sinh(steps)
+    curve = steps + is_ct * np.arcsinh((units + 1000) / 200) / 3
+    return units, np.interp(curve, curve[[0, -1]], [-1, 1])
+
+
+def unit_curve(channel: str, mapping: str) -> tuple[np.ndarray, np.ndarray] | None:
+    """The knots of a channel with a unit, such as CT:-160..240 or PET:fixed:0..20."""
     rule = "-160..240" if channel.upper() == "CT" else channel.split(":")[-1]
-    if rule == "none":
-        return np.interp(volume, [0, 255 if volume.dtype == np.uint8 else 65535], [-1, 1])
     if ".." not in rule:
-        return np.interp(volume, window(volume), [-1, 1])
+        return None
     low, high = map(float, rule.split(".."))
+    if mapping == "SMOOTH":
+        return smooth_curve(low, high, ":fixed:" not in channel)
     if ":fixed:" in channel:
-        return np.interp(volume, [low, high, low + 5 * (high - low)], [-1, 0.75, 1])
-    return np.interp(volume, [min(-1000, low), low, high, max(3000, high)],
-                     [-1, -0.75 if low > -1000 else -1, 0.75 if high < 3000 else 1, 1])
+        return np.array([low, high, low + 5 * (high - low)]), np.array([-1, 0.75, 1])
+    return (np.array([min(-1000, low), low, high, max(3000, high)]),
+            np.array([-1, -0.75 if low > -1000 else -1, 0.75 if high < 3000 else 1, 1]))
+
+
+def normalise(volume, channel, settings, size, window=percentile_window):
+    """Maps the slices [Z, H, W] of a channel to [-1, 1] by its rule, and resizes them."""
+    def resized(values, missing=-1):
+        return resize(torch.from_numpy(values).float().nan_to_num(missing), size)
+
+    if np.nanmin(volume) == np.nanmax(volume):  # A constant channel counts as missing.
+        return resized(np.full(volume.shape, -1.0))
+    mapping = settings.get("mapping", "PIECEWISE_LINEAR")
+    curve = unit_curve(channel, mapping)
+    if curve and mapping == "SMOOTH":
+        units = resized(np.clip(volume, *curve[0][[0, -1]]), curve[0][0])
+        return torch.from_numpy(np.interp(units.numpy(), *curve)).float()
+    if curve:
+        return resized(np.interp(volume, *curve))
+    is_colour = window is picture_window and len(volume) == 3 and mapping == "SMOOTH"
+    if is_colour or channel.endswith(":none"):
+        return resized(np.interp(volume, [0, 255 if volume.dtype == np.uint8 else 65535], [-1, 1]))
+    return resized(np.interp(volume, window(volume), [-1, 1]))
 
 
 def resize(x, size):
@@ -165,12 +194,11 @@ def probabilities(net, image, settings, frame, side):
     return F.pad(sums / sums.sum(0), [-pixels for pixels in padding])
 
 
-def segment(net, settings, slices, size):
-    """Maps normalised slices [Z, C, H, W] to their probabilities [Z, K, H, W], and to their label values [Z, H, W]."""
-    images = resize(torch.from_numpy(slices).float().nan_to_num(-1), size)
+def segment(net, settings, images, shape):
+    """Maps normalised slices [Z, C, H, W] to their probabilities [Z, K, *shape], and to their label values [Z, *shape]."""
     frame = -(-settings["size"] // net.multiple) * net.multiple
     side = window_side(net, settings, images, frame)
-    found = np.stack([resize(probabilities(net, image, settings, frame, side), slices.shape[2:]) for image in images])
+    found = np.stack([resize(probabilities(net, image, settings, frame, side), shape) for image in images])
     return found, np.array(settings["labels"], np.min_scalar_type(max(settings["labels"])))[found.argmax(1)]
 
 
@@ -203,12 +231,10 @@ def read_picture(file):
 def predict_picture(net, settings, files, mask):
     """Writes the mask as a PNG file, and returns the probabilities [K, H, W]."""
     channels = settings["channels"]
-    picture = np.concatenate([normalise(read_picture(file), channel, picture_window) for file, channel in zip(files, channels)])
-    if [channel.split(":")[0] for channel in channels] == ["R", "G", "B"] and len(picture) == 1:
-        picture = picture.repeat(3, 0)
-    if len(picture) != len(channels) or len(files) > len(channels):
-        sys.exit(f"The network needs the channels {channels}.")
-    shape = picture.shape[1:]
+    stored = [read_picture(file) for file in files]
+    shape = stored[0].shape[1:]
+    if any(picture.shape[1:] != shape for picture in stored):
+        sys.exit("The channels differ in size. Use the files of one case.")
     if settings["spacing"] > 0:
         pixel = settings["spacing"]
     elif settings["fit"] == "RESIZE":
@@ -216,7 +242,13 @@ def predict_picture(net, settings, files, mask):
         pixel = 1 if 1 / 1.1 < pixel < 1 else pixel  # A picture that almost fits is padded.
     else:
         pixel = min(shape) / settings["loadSize"] if settings["loadSize"] else 1
-    found, labels = segment(net, settings, picture[None], [int(pixels / pixel + 0.5) for pixels in shape])
+    size = [int(pixels / pixel + 0.5) for pixels in shape]
+    picture = torch.cat([normalise(one, channel, settings, size, picture_window) for one, channel in zip(stored, channels)])
+    if [channel.split(":")[0] for channel in channels] == ["R", "G", "B"] and len(picture) == 1:
+        picture = picture.repeat(3, 1, 1)
+    if len(picture) != len(channels) or len(files) > len(channels):
+        sys.exit(f"The network needs the channels {channels}.")
+    found, labels = segment(net, settings, picture[None], shape)
     text = PngImagePlugin.PngInfo()
     text.add_text("Comment", watermark(labels))
     Image.fromarray(labels[0]).save(mask, "PNG", pnginfo=text)
@@ -237,9 +269,12 @@ def predict_volume(net, settings, files, mask):
     if spacing[1:].max() > 1.25 * max(spacing[0], spacing[1:].min()):
         sys.exit(f"The scan has thick slices in another plane than {settings['plane']}. Use asyndgan segment --predict.")
 
-    volume = np.stack([normalise(scan.get_fdata(), channel) for scan, channel in zip(scans, settings["channels"])], 1)
-    size = [int(pixels * mm / settings["spacing"] + 0.5) for pixels, mm in zip(volume.shape[2:], spacing[1:])]
-    found, values = segment(net, settings, volume, size)
+    if any(scan.shape != scans[0].shape for scan in scans):
+        sys.exit("The channels differ in size. Use the files of one case.")
+    shape = scans[0].shape[1:]
+    size = [int(pixels * mm / settings["spacing"] + 0.5) for pixels, mm in zip(shape, spacing[1:])]
+    channels = [normalise(scan.get_fdata(), channel, settings, size) for scan, channel in zip(scans, settings["channels"])]
+    found, values = segment(net, settings, torch.stack(channels, 1), shape)
     labels = nib.Nifti1Image(values, scans[0].affine)
     labels.header.set_xyzt_units(unit)
     labels.header["descrip"] = watermark(in_patient_order(labels))

@@ -212,7 +212,7 @@ class PyTorchExampleTest {
         String script = """
                 import runpy, numpy
                 normalise = runpy.run_path("../infra/pytorch/predict.py")["normalise"]
-                assert (normalise(numpy.zeros((3, 3, 3)), "T1") == -1).all()
+                assert (normalise(numpy.zeros((3, 3, 3)), "T1", {}, [3, 3]) == -1).all()
                 """;
 
         assertThat(python("-c", script)).isEmpty();

@@ -73,10 +73,11 @@ public record CaseWriter(Path folder, String suffix) {
         AtomicFile.Writing volume = file ->
                 Slices.write(file, run.plane(), run.spacing(), distance, height, width, voxels, Watermark.SYNTHETIC);
         for (int c = 0; c < run.channels().size(); c++) {
+            IntensityCurve curve = run.mapping().of(run.channels().get(c));
             for (int z = 0; z < samples.size(); z++) {
                 FloatTensor image = samples.get(z).image();
                 for (int p = 0; p < area; p++) {
-                    voxels[z * area + p] = run.mapping().exported(run.channels().get(c), image.at(c * area + p));
+                    voxels[z * area + p] = curve.exported(image.at(c * area + p));
                 }
             }
             volume.to(image(name, c, NIFTI));

@@ -18,7 +18,7 @@ import org.asyndgan.imaging.volume.Plane;
  * @param body whether training masks have the {@link org.asyndgan.imaging.image.BodyMask} as an additional class
  * @param outline how closely that class follows the skin
  * @param bodyCrop whether the networks see only the box around the body, if there is one
- * @param mapping the curve of the channels that have a unit
+ * @param mapping how the channels that have a unit, and colours, are normalised
  */
 public record DatasetSettings(
         int imageSize,

@@ -185,13 +185,15 @@ public final class MaskFolder {
         LabelMap labels = volume(file, grid, classes);
         GeneratedSlices generated = generated(grid, labels);
         int area = grid.height() * grid.width();
+        List<IntensityCurve> curves =
+                run.channels().stream().map(run.mapping()::of).toList();
         Map<Integer, float[][]> channels = new TreeMap<>();
         for (int z = 0; z < grid.count(); z++) {
             FloatTensor image = size.of(generated.image(images, z));
             for (int c = 0; c < image.dim(0); c++) {
                 float[] voxels = new float[area];
                 for (int p = 0; p < area; p++) {
-                    voxels[p] = run.mapping().exported(run.channels().get(c), image.at(c * area + p));
+                    voxels[p] = curves.get(c).exported(image.at(c * area + p));
                 }
                 channels.computeIfAbsent(c, first -> new float[grid.count()][])[z] = voxels;
             }

@@ -47,7 +47,7 @@ public record Modality(String name, Normalization normalization, double low, dou
 
     /** How intensities are mapped to [-1, 1], from the least to the most strict. */
     public enum Normalization {
-        /** A window from the percentiles of each volume or picture. The channels of an RGB picture share it. */
+        /** A window from the percentiles of each volume or picture. See {@link IntensityMapping} for colour pictures. */
         PERCENTILE,
         /** The range of a picture's bit depth. */
         NONE,

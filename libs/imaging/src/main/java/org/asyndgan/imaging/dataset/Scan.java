@@ -155,7 +155,8 @@ public final class Scan {
                             image.ceiling(),
                             range.getMin(),
                             range.getMax(),
-                            false));
+                            false,
+                            image.channels() > 1));
         }
     }
 
@@ -173,7 +174,8 @@ public final class Scan {
         }
         boolean hasAir = air >= MIN_AIR * slices.length * height() * width();
         var window = new IntensityWindow(low, percentiles.high());
-        channels.put(number, new Channel(z -> p -> slices[z][p], window, 0, percentiles.floor(), highest, hasAir));
+        channels.put(
+                number, new Channel(z -> p -> slices[z][p], window, 0, percentiles.floor(), highest, hasAir, false));
     }
 
     public ScanFiles files() {
@@ -365,15 +367,28 @@ public final class Scan {
     public IntFunction<FloatTensor> normalized(DatasetSettings run, Resize size) {
         int[] positions = positionsOf(run);
         List<Channel> own = List.copyOf(channels.values());
-        return z -> FloatTensor.concatRows(IntStream.range(0, positions.length)
-                .mapToObj(c -> size.of(
-                        height(),
-                        width(),
-                        positions[c] < 0
-                                ? p -> -1
-                                : own.get(positions[c])
-                                        .normalized(z, run.channels().get(c), run.mapping())))
-                .toList());
+        List<IntFunction<FloatTensor>> normalized = IntStream.range(0, positions.length)
+                .<IntFunction<FloatTensor>>mapToObj(c -> positions[c] < 0
+                        ? _ -> size.of(height(), width(), _ -> -1)
+                        : normalized(own.get(positions[c]), run.channels().get(c), run.mapping(), size))
+                .toList();
+        return z -> FloatTensor.concatRows(
+                normalized.stream().map(channel -> channel.apply(z)).toList());
+    }
+
+    private IntFunction<FloatTensor> normalized(
+            Channel channel, Modality modality, IntensityMapping mapping, Resize size) {
+        if (mapping == IntensityMapping.PIECEWISE_LINEAR || !modality.hasUnit()) {
+            return z -> size.of(height(), width(), channel.normalized(z, modality, mapping));
+        }
+        IntensityCurve curve = mapping.of(modality);
+        return z -> {
+            IntToDoubleFunction raw = channel.slices().apply(z);
+            // Heights above the lowest value keep air exact in the resampling.
+            double lowest = curve.clipped(Double.NaN);
+            FloatTensor heights = size.of(height(), width(), p -> curve.clipped(raw.applyAsDouble(p)) - lowest);
+            return FloatTensor.generate(p -> curve.normalized(lowest + heights.at(p)), heights.shape());
+        };
     }
 
     /** The channels of a slice on its own grid, by name, normalised as in the given {@link #suggestedChannels}. */
@@ -494,7 +509,8 @@ public final class Scan {
             int ceiling,
             float lowest,
             float highest,
-            boolean hasAir) {
+            boolean hasAir,
+            boolean isColour) {
 
         /** Whether the values are Hounsfield units: fat confirms the name CT, and a name that leaves it open needs air. */
         boolean isCt(String name) {
@@ -516,11 +532,22 @@ public final class Scan {
 
         IntToDoubleFunction normalized(int z, Modality modality, IntensityMapping mapping) {
             IntToDoubleFunction raw = slices.apply(z);
-            IntensityWindow linear =
-                    modality.normalization() == Modality.Normalization.NONE ? new IntensityWindow(0, ceiling) : window;
-            return modality.hasUnit()
-                    ? p -> mapping.fromUnits(modality, raw.applyAsDouble(p))
-                    : p -> linear.of(raw.applyAsDouble(p));
+            if (modality.hasUnit()) {
+                IntensityCurve curve = mapping.of(modality);
+                return p -> curve.normalized(raw.applyAsDouble(p));
+            }
+            IntensityWindow linear = windowFor(modality, mapping);
+            return p -> linear.of(raw.applyAsDouble(p));
+        }
+
+        private IntensityWindow windowFor(Modality modality, IntensityMapping mapping) {
+            if (modality.normalization() == Modality.Normalization.NONE) {
+                return new IntensityWindow(0, ceiling);
+            }
+            // A deeper picture seldom fills its range, and a factor alone keeps its colours too.
+            return isColour && mapping == IntensityMapping.SMOOTH
+                    ? new IntensityWindow(0, ceiling == 255 ? ceiling : window.high())
+                    : window;
         }
     }
 }

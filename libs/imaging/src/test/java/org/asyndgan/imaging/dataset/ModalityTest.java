@@ -50,7 +50,7 @@ class ModalityTest {
         "NaN, -1"
     })
     void mapsTheWindowLinearlyAndCompressesTheRest(double units, float expected) {
-        assertThat(PIECEWISE_LINEAR.fromUnits(Modality.parse("CT"), units)).isCloseTo(expected, within(1e-6f));
+        assertThat(PIECEWISE_LINEAR.of(Modality.parse("CT")).normalized(units)).isCloseTo(expected, within(1e-6f));
     }
 
     @ParameterizedTest
@@ -58,7 +58,7 @@ class ModalityTest {
     void exportsTheHounsfieldUnitsThatItRead(String text) {
         Modality ct = Modality.parse(text);
         for (int units = -1000; units <= 3000; units++) {
-            assertThat(PIECEWISE_LINEAR.exported(ct, PIECEWISE_LINEAR.fromUnits(ct, units)))
+            assertThat(PIECEWISE_LINEAR.of(ct).exported(PIECEWISE_LINEAR.of(ct).normalized(units)))
                     .isEqualTo((float) units);
         }
     }
@@ -77,7 +77,7 @@ class ModalityTest {
     void keepsALesionAboveAFixedRange() {
         Modality pet = Modality.parse("PET:0..10");
 
-        assertThat(PIECEWISE_LINEAR.exported(pet, PIECEWISE_LINEAR.fromUnits(pet, 42.5)))
+        assertThat(PIECEWISE_LINEAR.of(pet).exported(PIECEWISE_LINEAR.of(pet).normalized(42.5)))
                 .isCloseTo(42.5f, within(1e-3f));
     }
 
@@ -92,9 +92,9 @@ class ModalityTest {
         Modality t1 = Modality.parse("T1");
 
         assertThat(List.of(
-                        PIECEWISE_LINEAR.exported(t1, -1),
-                        PIECEWISE_LINEAR.exported(t1, 0),
-                        PIECEWISE_LINEAR.exported(t1, 1)))
+                        PIECEWISE_LINEAR.of(t1).exported(-1),
+                        PIECEWISE_LINEAR.of(t1).exported(0),
+                        PIECEWISE_LINEAR.of(t1).exported(1)))
                 .containsExactly(0f, 500f, 1000f);
     }
 }
