@@ -70,6 +70,7 @@ public final class RunFlags {
             "draft.size",
             "draft.pretrained",
             "draft.guidance",
+            "draft.guidanceScope",
             "draft.coupling",
             "generator.width",
             "generator.siteCode",

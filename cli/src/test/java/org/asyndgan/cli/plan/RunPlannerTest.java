@@ -19,6 +19,7 @@ import org.asyndgan.imaging.inspect.DataProfile;
 import org.asyndgan.imaging.inspect.DatasetSummary;
 import org.asyndgan.imaging.inspect.SiteProfile;
 import org.asyndgan.imaging.volume.Plane;
+import org.asyndgan.nn.diffusion.GuidanceScope;
 import org.asyndgan.protocol.CouplingKind;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.RunSettings.DraftSettings;
@@ -89,6 +90,7 @@ class RunPlannerTest {
                         10_000,
                         false,
                         1.6,
+                        GuidanceScope.LOW_NOISE,
                         CouplingKind.LAYOUT));
         assertThat(run.patchSize()).isEqualTo(64);
     }
@@ -126,7 +128,14 @@ class RunPlannerTest {
     void theDraftTakesAtMostHalfOfAGivenTotalAndKeepsItsNetworks() {
         assertThat(plan(Map.of("steps", 12)).draft())
                 .isEqualTo(new DraftSettings(
-                        64, RunSettings.DEFAULT.draft().pretrained(), 6, 10_000, false, 1.6, CouplingKind.LAYOUT));
+                        64,
+                        RunSettings.DEFAULT.draft().pretrained(),
+                        6,
+                        10_000,
+                        false,
+                        1.6,
+                        GuidanceScope.LOW_NOISE,
+                        CouplingKind.LAYOUT));
         assertThat(plan(Preset.LARGE, Map.of("steps", 10_000)).draft())
                 .isEqualTo(new DraftSettings(
                         128,
@@ -135,6 +144,7 @@ class RunPlannerTest {
                         50_000,
                         false,
                         1.6,
+                        GuidanceScope.LOW_NOISE,
                         CouplingKind.LAYOUT));
     }
 

@@ -42,6 +42,7 @@ import org.asyndgan.nn.architecture.GeneratorKind;
 import org.asyndgan.nn.architecture.UNet;
 import org.asyndgan.nn.backend.MemoryEstimate;
 import org.asyndgan.nn.diffusion.Guidance;
+import org.asyndgan.nn.diffusion.GuidanceScope;
 import org.asyndgan.nn.diffusion.PretrainedWeights;
 import org.asyndgan.nn.loss.AdversarialLoss;
 import org.asyndgan.nn.network.LearningRate;
@@ -567,7 +568,7 @@ public record RunSettings(
             @Help("Channel names, each with an optional normalisation: grey, R,G,B, T1,T2 or CT:-160..240")
             List<String> channels,
 
-            @Help("Curve between the values of a channel with a unit, such as HU, and the networks' range")
+            @Help("How values with a unit, such as HU, and colours are mapped to the networks' range")
             IntensityMapping mapping,
 
             @Help("Pixel values in the label files, one per class, background first")
@@ -715,6 +716,9 @@ public record RunSettings(
                     "Factor by which the centre strengthens what the sites' denoisers have learnt; 1 leaves their answers as they are")
             double guidance,
 
+            @Help("Noise levels at which it does so: ALL_LEVELS, or only at LOW_NOISE")
+            GuidanceScope guidanceScope,
+
             @Help("What neighbouring slices of a synthetic volume share: their coarse LAYOUT, or all PIXELS")
             CouplingKind coupling) {
 
@@ -727,6 +731,10 @@ public record RunSettings(
             requireRange("draft.guidance", guidance, 1, Guidance.MAX_STRENGTH);
             requireRange("draft.steps", steps, 0, MAX_STEPS);
             requireRange("draft.siteSteps", siteSteps, 0, MAX_STEPS);
+        }
+
+        public Guidance guidanceRule() {
+            return new Guidance(guidance, guidanceScope);
         }
     }
 

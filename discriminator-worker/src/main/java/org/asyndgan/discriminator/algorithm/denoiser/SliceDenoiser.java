@@ -95,7 +95,8 @@ public record SliceDenoiser(
         for (List<DraftSlice> batch : LazyList.partition(targets, DenoiserData.BATCH_SIZE)) {
             NoisyBatch conditions = conditions(batch);
             FloatTensor sampled = schedule.sample(
-                    noisy -> guidance.apply(denoise(noisy), () -> untrained().denoise(noisy)),
+                    noisy -> guidance.apply(
+                            denoise(noisy), noisy.sigmas(), () -> untrained().denoise(noisy)),
                     conditions,
                     level -> noise.apply(conditions.images().shape()));
             IntStream.range(0, batch.size())

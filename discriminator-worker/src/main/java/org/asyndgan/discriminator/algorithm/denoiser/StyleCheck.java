@@ -9,7 +9,6 @@ import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.nn.architecture.UNet;
 import org.asyndgan.nn.diffusion.Diffusion;
-import org.asyndgan.nn.diffusion.Guidance;
 import org.asyndgan.nn.diffusion.NoiseSchedule;
 import org.asyndgan.nn.loss.DiceCeLoss;
 import org.asyndgan.nn.loss.MarginalLoss;
@@ -67,10 +66,7 @@ public record StyleCheck(double real, double generated, Mean margin) {
                                         && k < run.classLayout().firstLabelled()))
                         .toList();
         List<FloatTensor> images = denoiser.generate(
-                targets,
-                NoiseSchedule.DEFAULT,
-                new Guidance(run.draft().guidance()),
-                shape -> Diffusion.noise(random, shape));
+                targets, NoiseSchedule.DEFAULT, run.draft().guidanceRule(), shape -> Diffusion.noise(random, shape));
         var architecture = new UNet(run.channels(), run.classes(), WIDTH, DEPTH, /* outerLevels= */ 1);
         try (Network uNet = architecture.open(random.nextLong())) {
             train(uNet, architecture.optimizer(uNet.parameters()), data, random);

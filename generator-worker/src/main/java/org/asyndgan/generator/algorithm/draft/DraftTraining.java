@@ -211,8 +211,9 @@ public final class DraftTraining {
         FloatTensor unguided = NoisySample.stack(answered, NoisySample::denoised);
         NoisyBatch input = inputOf(answered, Collections.nCopies(answered.size(), style));
         NoisyBatch asAtSite = input.with(withoutMissingChannels(input, unguided), input.sigmas());
-        FloatTensor guided = new Guidance(run.draft().guidance())
-                .apply(unguided, () -> style.inOwnColours(pretrained.denoise(asAtSite)));
+        FloatTensor guided = run.draft()
+                .guidanceRule()
+                .apply(unguided, input.sigmas(), () -> style.inOwnColours(pretrained.denoise(asAtSite)));
         return IntStream.range(0, answered.size())
                 .mapToObj(row -> answered.get(row).withDenoised(guided.row(row)))
                 .toList();

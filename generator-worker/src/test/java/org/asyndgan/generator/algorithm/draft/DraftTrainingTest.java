@@ -46,8 +46,15 @@ class DraftTrainingTest {
     private static final int SIDE = 16;
     private static final SiteId SITE = new SiteId("mercy");
     private static final LabelMap MASK = LabelMap.generate(SIDE, SIDE, 2, p -> p % SIDE / 8);
-    private static final RunSettings RUN = RunSettings.DEFAULT.with(
-            Map.of("image.size", SIDE, "image.symmetry", "NONE", "image.channels", List.of("T1", "T2")));
+    private static final RunSettings RUN = RunSettings.DEFAULT.with(Map.of(
+            "image.size",
+            SIDE,
+            "image.symmetry",
+            "NONE",
+            "draft.guidanceScope",
+            "ALL_LEVELS",
+            "image.channels",
+            List.of("T1", "T2")));
     private static final int[] SHAPE = RUN.draftBatchShape();
     private static final int ROWS = SHAPE[0];
 

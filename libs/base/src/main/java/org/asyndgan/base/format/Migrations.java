@@ -31,6 +31,8 @@ public final class Migrations {
             "PIECEWISE_LINEAR",
             "draft.guidance",
             1.6,
+            "draft.guidanceScope",
+            "ALL_LEVELS",
             "draft.coupling",
             "LAYOUT");
 

@@ -2,6 +2,7 @@ package org.asyndgan.nn.diffusion;
 
 import java.util.List;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.asyndgan.base.FloatTensor;
 
 /**
@@ -11,8 +12,9 @@ import org.asyndgan.base.FloatTensor;
  * P is public, so whoever gets the answers D(x) can apply any strength.
  *
  * @param strength w; 1 leaves D as it is
+ * @param scope the noise levels at which a sampler uses it
  */
-public record Guidance(double strength) {
+public record Guidance(double strength, GuidanceScope scope) {
 
     public static final Guidance NONE = new Guidance(1);
 
@@ -24,6 +26,10 @@ public record Guidance(double strength) {
 
     /** The strengths that attacks try, because which one reveals most depends on the data. The last is far above ours. */
     public static final List<Guidance> OF_ATTACKS = List.of(NONE, MODERATE, new Guidance(MAX_STRENGTH));
+
+    public Guidance(double strength) {
+        this(strength, GuidanceScope.ALL_LEVELS);
+    }
 
     /**
      * Returns G(x) in [−1, 1], for D(x) and P(x) of one shape, which are clipped first. NaN stays NaN.
@@ -38,5 +44,18 @@ public record Guidance(double strength) {
                 .times(strength)
                 .plus(1 - strength, pretrained.get().clipped())
                 .clipped();
+    }
+
+    /** Returns G(x) in the rows of [B, C, H, W] whose noise level is in the scope, and the clipped D(x) in the others. */
+    public FloatTensor apply(FloatTensor denoised, float[] sigmas, Supplier<FloatTensor> pretrained) {
+        if (IntStream.range(0, sigmas.length).noneMatch(row -> scope.includes(sigmas[row]))) {
+            return denoised.clipped();
+        }
+        FloatTensor guided = apply(denoised, pretrained);
+        return FloatTensor.stack(IntStream.range(0, sigmas.length)
+                .mapToObj(row -> scope.includes(sigmas[row])
+                        ? guided.row(row)
+                        : denoised.row(row).clipped())
+                .toList());
     }
 }

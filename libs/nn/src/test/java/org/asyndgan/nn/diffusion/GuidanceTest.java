@@ -16,4 +16,15 @@ class GuidanceTest {
         assertThat(new Guidance(2).apply(denoised, () -> pretrained).toArray())
                 .containsExactly(0.375f, 1, -1, Float.NaN);
     }
+
+    @Test
+    void leavesAnswersAtHighNoiseAsTheyAre() {
+        FloatTensor denoised = FloatTensor.of(new float[] {0.25f, 0.25f, 2}, 3, 1, 1, 1);
+        float[] sigmas = {0.4f, 0.6f, 6};
+
+        assertThat(new Guidance(2, GuidanceScope.LOW_NOISE)
+                        .apply(denoised, sigmas, () -> FloatTensor.zeros(3, 1, 1, 1))
+                        .toArray())
+                .containsExactly(0.5f, 0.25f, 1);
+    }
 }

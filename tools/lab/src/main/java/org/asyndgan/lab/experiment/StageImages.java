@@ -32,7 +32,6 @@ import org.asyndgan.imaging.image.Crop;
 import org.asyndgan.imaging.image.DraftGrid;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.nn.diffusion.Diffusion;
-import org.asyndgan.nn.diffusion.Guidance;
 import org.asyndgan.protocol.MaskUse;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SiteId;
@@ -106,7 +105,7 @@ record StageImages(RunFolder folder, LocalData data, GeneratorFile generator, Ru
             List<FloatTensor> drafts = denoiser.generate(
                     denoiser.slices().real(ids),
                     generator.schedule(),
-                    new Guidance(run.draft().guidance()),
+                    run.draft().guidanceRule(),
                     shape -> Diffusion.noise(random, shape));
             return enlarged(plan.masks(), ids, drafts::get);
         }
