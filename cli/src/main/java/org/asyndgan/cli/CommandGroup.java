@@ -16,6 +16,7 @@ import org.asyndgan.cli.hospital.AuditCommand;
 import org.asyndgan.cli.hospital.EvaluateCommand;
 import org.asyndgan.cli.hospital.RunsCommand;
 import org.asyndgan.cli.hospital.SiteCommand;
+import org.asyndgan.cli.local.ConvertCommand;
 import org.asyndgan.cli.local.DemoCommand;
 import org.asyndgan.cli.local.GenerateCommand;
 import org.asyndgan.cli.local.InspectCommand;
@@ -52,7 +53,11 @@ record CommandGroup(String heading, List<Entry> entries) {
                             new Entry(ReplayCommand.class, "verify a run from its log"),
                             new Entry(DeadLettersCommand.class, "list rejected records"),
                             new Entry(EraseCommand.class, "delete what it holds of a site"))),
-            new CommandGroup("Tools", List.of(new Entry(ExportCommand.class, "write weights as safetensors"))));
+            new CommandGroup(
+                    "Tools",
+                    List.of(
+                            new Entry(ConvertCommand.class, "write real cases as an nnU-Net data set"),
+                            new Entry(ExportCommand.class, "write weights as safetensors"))));
 
     String render() {
         return entries.stream()

@@ -555,8 +555,7 @@ public record SyntheticFolder(Path path) {
     }
 
     /** Writes {@code dataset.json}. nnU-Net normalises a channel alike in all cases if it is named CT. */
-    private static void describe(Path folder, RunSettings run, NnUNetLabels labels, int trainingCases)
-            throws IOException {
+    static void describe(Path folder, RunSettings run, NnUNetLabels labels, int trainingCases) throws IOException {
         Map<Integer, String> channels = new TreeMap<>();
         for (Modality channel : run.image().modalities()) {
             String name = channel.name().equalsIgnoreCase("CT")

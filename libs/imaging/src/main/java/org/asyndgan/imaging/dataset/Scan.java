@@ -414,6 +414,11 @@ public final class Scan {
         return volume.isPresent() && ScanBody.hasLabelsInAir(this, labels);
     }
 
+    /** The raw values of one slice in row-major order, for the channel at this position among {@link #channelNames}. */
+    public IntToDoubleFunction rawSlice(int position, int z) {
+        return channels.get(channelNumbers().get(position)).slices().apply(z);
+    }
+
     /** The raw values of a channel at row-major positions in the stacked slices. */
     float[] values(int number, int[] positions) {
         IntFunction<IntToDoubleFunction> slices = channels.get(number).slices();

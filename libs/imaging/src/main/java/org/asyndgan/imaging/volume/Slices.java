@@ -429,8 +429,17 @@ public final class Slices {
             String description)
             throws IOException {
         int[] size = {width, height, values.length / (height * width)};
-        ByteBuffer header =
-                NiftiOutput.header(Geometry.ofPlane(plane, size, pixelSpacing, pixelSpacing, sliceSpacing), true, 2);
+        write(to, Geometry.ofPlane(plane, size, pixelSpacing, pixelSpacing, sliceSpacing), values, description);
+    }
+
+    /** Writes values in the order of {@link #labels} with this spacing, but aligned with the {@link #plane}. */
+    public void writeInPlane(Path to, float[] values) throws IOException {
+        int[] size = {width(), height(), count()};
+        write(to, Geometry.ofPlane(plane, size, columnSpacing(), rowSpacing(), sliceSpacing()), values, "");
+    }
+
+    private static void write(Path to, Geometry geometry, float[] values, String description) throws IOException {
+        ByteBuffer header = NiftiOutput.header(geometry, true, 2);
         NiftiOutput.write(
                 to,
                 NiftiOutput.described(header, description),
