@@ -1,134 +1,162 @@
-"""Trains MONAI's U-Net on synthetic or real cases, with flips of all axes, and prints its Dice on real test cases.
+"""Trains MONAI's U-Net with nnU-Net's normalisation and augmentation, and prints its Dice on real test cases.
 
-    micromamba create -y -p monai -c conda-forge monai pytorch-cpu nibabel pillow
-    micromamba run -p monai python infra/monai/train.py runs/hippocampus/synthetic --test DATA/hippocampus_mr/Dataset*
+    micromamba create -y -p ./monai -c conda-forge monai pytorch-cpu nibabel pillow
+    monai/bin/python infra/monai/train.py runs/first --seeds 3
+    monai/bin/python infra/monai/train.py synthetic --test /data/mercy
 
-Every folder is an nnU-Net data set, and all must have the same channels and labels. The network is three-dimensional for
-NIfTI volumes, and two-dimensional for PNG pictures. It trains on imagesTr, and is tested on imagesTs and labelsTs.
+Given a local run, it compares the synthetic data set with the real training cases, on the run's test cases. It keeps the
+scores in the run's folder, so a repeated command resumes.
+With --test, it learns from the synthetic data sets and real training cases in the first folders. Real cases can be in any
+folder that `asyndgan train` takes, and are split as by that command.
+
+The network is 2-D, and for thin slices there is also a 3-D one. Each takes about two minutes on one core.
 """
+
 import argparse
 import json
 import sys
+import tempfile
+import warnings
+from collections.abc import Sequence
+from dataclasses import dataclass
 from pathlib import Path
 
-import numpy as np
-import torch
-from monai import transforms
-from monai.inferers import sliding_window_inference
-from monai.losses import DiceCELoss
-from monai.metrics import DiceMetric
-from monai.networks.nets import UNet
-from monai.networks.utils import one_hot
-from monai.utils import set_determinism
+try:
+    import torch
 
-BOTH = ["image", "label"]
-BATCH_SIZE = 2
-FOREGROUND_SHARE = 1 / 3
-WIDTHS = (16, 32, 64)
-SIZE_MULTIPLE = 2 ** (len(WIDTHS) - 1)
+    from conversion import converted
+    from datasets import CaseFiles, DataSet, InputError, is_converted
+    from plan import Geometry, Plan
+    from yardstick import Scores, Yardstick
+except ModuleNotFoundError as missing:
+    sys.exit(
+        f"This Python lacks {missing.name}. Run `micromamba create -y -p ./monai -c conda-forge monai pytorch-cpu nibabel"
+        " pillow`, and then use monai/bin/python."
+    )
 
 
-def describe(folder):
-    """Returns the names of the channels, those of the classes, and the file ending of a data set."""
-    if not (folder / "dataset.json").is_file():
-        sys.exit(f"{folder} has no dataset.json. Name the folder of an nnU-Net data set.")
-    dataset = json.loads((folder / "dataset.json").read_text())
-    if "regions_class_order" in dataset or "ignore" in dataset["labels"]:
-        sys.exit(f"{folder} has regions or an ignore label, but this script reads only plain classes. Use nnU-Net.")
-    labels = dataset["labels"]
-    if sorted(labels.values()) != list(range(len(labels))):
-        sys.exit(f"{folder} has the label values {sorted(labels.values())}. Number them from 0 without gaps.")
-    return dataset["channel_names"], sorted(labels, key=labels.get), dataset["file_ending"]
+@dataclass(frozen=True)
+class Comparison:
+    training: dict[str, list[CaseFiles]]
+    """The training sets by name."""
+    test: list[CaseFiles]
+    sources: Sequence[DataSet]
+    """The data sets that these cases are from. The first supplies the channels and the symmetry."""
+    cache: Path
 
 
-def read(folder, split):
-    """Reads the cases of the split Tr or Ts, with a z-score per channel. A case has one file per channel, or one RGB file."""
-    ending = describe(folder)[2]
-    labels = sorted((folder / f"labels{split}").glob("*" + ending))
-    if not labels:
-        sys.exit(f"{folder} has no {ending} files in labels{split}. Add them, or leave this folder out.")
-    load = [transforms.LoadImaged(BOTH, ensure_channel_first=True), transforms.NormalizeIntensityd("image", channel_wise=True)]
-    if ending != ".png":
-        load.append(transforms.Orientationd(BOTH, axcodes="RAS", labels=None))
-    for label in labels:
-        images = sorted((folder / f"images{split}").glob(f"{label.name.removesuffix(ending)}_000?{ending}"))
-        if not images:
-            sys.exit(f"{label} has no image in images{split}. Add it, or remove the label.")
-        yield transforms.Compose(load)({"image": images, "label": label})
+def of_run(run: Path, export: Path | None) -> Comparison:
+    if not ((run / "run.json").exists() and (run / "data").is_dir()):
+        raise InputError(f"{run} is not the folder of a local run. Name one, or name the real test cases with --test.")
+    # A data set with copies of real images stays in withheld.
+    own = [folder for folder in (run / "synthetic", run / "withheld") if (folder / "dataset.json").exists()]
+    if not (export or own):
+        raise InputError(f"{run} has no synthetic data set yet. Finish the run with `asyndgan train --resume`.")
+    synthetic, real = DataSet(export or own[0], run), converted([run], run / "monai" / "real")
+    training = {"real": real.cases("Tr"), "synthetic": synthetic.cases("Tr")}
+    return Comparison(training, real.cases("Ts"), [real, synthetic], run / "monai" / "scores")
 
 
-def patches(cases, size):
-    """Yields random patches with random flips. As in nnU-Net, a third of them are centred on a label."""
-    pad = transforms.SpatialPadd(BOTH, size)
-    volumes = [torch.cat([case[key].as_tensor() for key in BOTH]) for case in map(pad, cases)]
-    labelled = [volume[-1].nonzero().numpy() for volume in volumes]
-    while True:
-        case = np.random.randint(len(volumes))
-        last = np.array(volumes[case].shape[1:]) - size
-        start = np.random.randint(last + 1)
-        if len(labelled[case]) and np.random.rand() < FOREGROUND_SHARE:
-            start = np.clip(labelled[case][np.random.randint(len(labelled[case]))] - np.array(size) // 2, 0, last)
-        patch = volumes[case][(..., *map(slice, start, start + size))]
-        yield patch.flip([axis + 1 for axis in range(len(size)) if np.random.rand() < 0.5])
+def of_folders(training: Sequence[Path], test: Sequence[Path], options: Sequence[str], scratch: Path) -> Comparison:
+    def is_synthetic(folder: Path) -> bool:
+        return (folder / "run.json").exists() and (folder / "dataset.json").exists() and not is_converted(folder)
+
+    if synthetic := next(filter(is_synthetic, test), None):
+        raise InputError(f"{synthetic} is synthetic, and so cannot test a network. Name real cases after --test.")
+    written = {folder: DataSet(folder) for folder in (*training, *test) if is_synthetic(folder) or is_converted(folder)}
+    sources, sites = list(written.values()), [folder for folder in dict.fromkeys((*training, *test)) if folder not in written]
+    if sites:
+        like = [f"--like={source.folder}" for source in sources[:1]]
+        sources.append(converted(sites, scratch / "real", [*like, *options]))
+
+    def cases(folders: Sequence[Path], split: str) -> list[CaseFiles]:
+        own = [folder for folder in folders if folder in sites]
+        listed = [case for folder in dict.fromkeys(folders) if folder in written for case in written[folder].cases(split)]
+        return listed + (sources[-1].cases(split, own) if own else [])
+
+    return Comparison({"training": cases(training, "Tr")}, cases(test, "Ts"), sources, scratch / "scores")
 
 
-def train(network, samples, steps):
-    loss = DiceCELoss(include_background=False, to_onehot_y=True, softmax=True, batch=True)
-    adam = torch.optim.Adam(network.parameters(), 1e-2)
-    schedule = torch.optim.lr_scheduler.PolynomialLR(adam, steps, power=0.9)
-    for step in range(1, steps + 1):
-        batch = torch.stack([next(samples) for _ in range(BATCH_SIZE)])
-        adam.zero_grad()
-        error = loss(network(batch[:, :-1]), batch[:, -1:])
-        error.backward()
-        adam.step()
-        schedule.step()
-        if step % 200 == 0:
-            print(f"step {step}: loss {error.item():.3f}", flush=True)
+def compare(comparison: Comparison, options: argparse.Namespace) -> list[dict[str, object]]:
+    """Prints the scores, and returns them by seed for each number of dimensions."""
+    first, geometry = comparison.sources[0], Geometry.of(files.read() for files in comparison.test)
+    for source in comparison.sources:
+        source.require_like(first)
+    has_volumes = all(source.has_volumes for source in comparison.sources)
+    if options.dimensions == 3 and not has_volumes:
+        raise InputError("A 3-D network needs volumes, but these cases are pictures or unrelated slices. Use --dimensions 2.")
+    results: list[dict[str, object]] = []
+    suitable = [2, 3] if has_volumes and geometry.has_thin_slices() else [2]
+    for dimensions in [options.dimensions] if options.dimensions else suitable:
+        plan = Plan.of(geometry, dimensions, first.symmetry, options.steps, options.patch)
+        seeds = range(options.seed, options.seed + options.seeds)
+        yardstick, scores = Yardstick(first.channels, comparison.test, plan, seeds, comparison.cache), {}
+        for name, cases in comparison.training.items():
+            scores[name] = yardstick.score(name, cases)
+            print(f"{dimensions}-D {describe(scores[name])} on {len(comparison.test)} test cases, from {len(cases)} {name} cases")
+        if "real" in scores:
+            synthetic, real = scores["synthetic"].mean(), scores["real"].mean()
+            print(f"{dimensions}-D ratio {synthetic:.3f} / {real:.3f} = {f'{synthetic / real:.3f}' if real else 'undefined'}")
+        results.append({"dimensions": dimensions} | {name: each.by_seed() for name, each in scores.items()})
+    return results
 
 
-@torch.no_grad()
-def score(network, cases, size, classes):
-    """Returns each foreground class's mean Dice over the cases that have it."""
-    dice = DiceMetric(include_background=False, reduction="none")
-    for case in cases:
-        logits = sliding_window_inference(case["image"].as_tensor()[None], size, 4, network.eval(), 0.5, "gaussian")
-        dice(one_hot(logits.argmax(1, keepdim=True), classes), one_hot(case["label"].as_tensor()[None], classes))
-    return dice.aggregate().nanmean(0)
+def describe(scores: Scores) -> str:
+    by_class, by_seed = (", ".join(f"{dice:.3f}" for dice in row) for row in (scores.by_seed_and_class.mean(0), scores.by_seed()))
+    return f"Dice {scores.mean():.3f} (by class {by_class}{f'; by seed {by_seed}' if len(scores.by_seed()) > 1 else ''})"
 
 
-def main():
+def parse(arguments: Sequence[str] | None) -> argparse.Namespace:
+    def folder(text: str) -> Path:
+        if not Path(text).is_dir():
+            raise argparse.ArgumentTypeError(f"there is no folder {text}")
+        return Path(text).resolve()
+
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("training", type=Path, nargs="+", help="an export, or real data sets")
-    parser.add_argument("--test", type=Path, nargs="+", required=True, help="real data sets")
-    parser.add_argument("--steps", type=int, default=1200)
-    parser.add_argument("--patch", type=int, default=32, help=f"side of a patch, a multiple of {SIZE_MULTIPLE}")
-    parser.add_argument("--seed", type=int, default=1)
-    options = parser.parse_args()
-    if options.steps < 1 or options.patch <= SIZE_MULTIPLE or options.patch % SIZE_MULTIPLE:
-        parser.error(f"--steps must be positive, and --patch a multiple of {SIZE_MULTIPLE} above {SIZE_MULTIPLE}")
+    parser.add_argument("folders", type=folder, nargs="+", help="a local run; with --test, synthetic or real data sets")
+    parser.add_argument("--export", type=folder, help="another data set of that run, such as one from `asyndgan generate`")
+    parser.add_argument("--test", type=folder, nargs="+", help="real data sets or sites")
+    parser.add_argument("--label-map", action="append", default=[], help="with --test: as for `asyndgan train`")
+    parser.add_argument("--accept", action="append", default=[], help="with --test: as for `asyndgan train`")
+    parser.add_argument("--dimensions", type=int, choices=(2, 3), help="trains only this network")
+    parser.add_argument("--steps", type=int, default=1000)
+    parser.add_argument("--patch", type=int, help="maximum side of a patch; a larger one keeps the resolution of large images")
+    parser.add_argument("--seed", type=int, default=1, help="the first seed")
+    parser.add_argument("--seeds", type=int, default=1, help="U-Nets per training set")
+    parser.add_argument("--json", type=Path, help="file for the Dice of each seed")
+    options = parser.parse_args(arguments)
+    if options.steps < 1 or options.seeds < 1 or not 0 <= options.seed < 2**31:
+        parser.error("--steps and --seeds must be positive, and --seed from 0 to 2147483647")
+    if options.patch is not None and options.patch < 1:
+        parser.error("--patch must be positive")
+    if options.test and options.export:
+        parser.error("--export needs a run; with --test, name the data set as the first folder")
+    if not options.test and (len(options.folders) > 1 or options.label_map or options.accept):
+        parser.error("several folders, --label-map and --accept need --test; a run has its own cases and labels")
+    return options
 
-    channels, classes, ending = describe(options.training[0])
-    for folder in options.training + options.test:
-        own_channels, own_classes, own_ending = describe(folder)
-        if (own_channels, own_classes, own_ending == ".png") != (channels, classes, ending == ".png"):
-            sys.exit(f"{folder} has {describe(folder)}, but the first folder has {channels, classes, ending}. Make them agree.")
-    test = [case for folder in options.test for case in read(folder, "Ts")]
-    training = [case for folder in options.training for case in read(folder, "Tr")]
-    axes = test[0]["label"].dim() - 1
-    if axes == 3:
-        # The test cases decide the spacing, so that all training sets are scored on the same voxels.
-        spacing = np.median([np.array(case["label"].pixdim) for case in test], axis=0)
-        resample = transforms.Spacingd(BOTH, spacing, mode=("bilinear", "nearest"))
-        training, test = list(map(resample, training)), list(map(resample, test))
 
-    set_determinism(options.seed)
-    size = [options.patch] * axes
-    network = UNet(axes, len(channels), len(classes), WIDTHS, strides=(2,) * (len(WIDTHS) - 1), num_res_units=1)
-    train(network, patches(training, size), options.steps)
-    dice = score(network, test, size, len(classes))
-    by_class = ", ".join(f"{value:.3f}" for value in dice)
-    print(f"{axes}-D Dice {dice.nanmean():.3f} (by class {by_class}) on {len(test)} test cases, from {len(training)} training cases")
+def main(arguments: Sequence[str] | None = None) -> None:
+    options = parse(arguments)
+    # Tiny gradients would otherwise slow a CPU down several times.
+    torch.set_flush_denormal(True)
+    # MONAI 1.5 causes this warning, and users cannot act on it.
+    warnings.filterwarnings("ignore", "Using a non-tuple sequence", module="monai")
+    try:
+        with tempfile.TemporaryDirectory() as scratch:
+            if options.test:
+                flags = [f"--label-map={rule}" for rule in options.label_map] + [f"--accept={code}" for code in options.accept]
+                results = compare(of_folders(options.folders, options.test, flags, Path(scratch).resolve()), options)
+            else:
+                results = compare(of_run(options.folders[0], options.export), options)
+        if options.json:
+            options.json.write_text(json.dumps(results))
+    except InputError as error:
+        sys.exit(str(error))
+    except OSError as error:
+        sys.exit(f"{error}. Free space or fix the permissions, and repeat the command.")
+    except KeyboardInterrupt:
+        sys.exit(130)
 
 
 if __name__ == "__main__":

@@ -4,6 +4,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.apache.commons.math3.stat.StatUtils;
@@ -11,6 +12,7 @@ import org.asyndgan.base.LockFile;
 import org.asyndgan.cli.Asyndgan;
 import org.asyndgan.cli.plan.LocalData;
 import org.asyndgan.cli.plan.RunFolder;
+import org.asyndgan.cli.plan.Scoring;
 import org.asyndgan.cli.progress.LogFile;
 import org.asyndgan.cli.progress.Screen;
 import org.asyndgan.cli.run.LocalRun;
@@ -33,8 +35,8 @@ import picocli.CommandLine.Option;
 @Command(
         name = "quality",
         description = {
-            "Prints the README's table for finished runs: their synthetic images and final model beside single sites, FedAvg and all real images. These U-Nets are kept in each run's folder.",
-            "With --data, it first trains or resumes the README's runs, which takes many hours. The exit code is then 1 if a run fails, or if the Dice of its synthetic images or of its final model is more than 0.03 below the README's."
+            "Prints the README's table for finished runs: their synthetic images and final model beside single sites, FedAvg and all real images. If Python has MONAI, its U-Nets score the exported files too. All results are kept in each run's folder.",
+            "With --data, it first trains or resumes the README's runs, which takes many hours. The exit code is then 1 if a run fails, or if the Dice of its synthetic images or of its final model is more than 0.03 below the README's, or if our ratio of synthetic to real Dice is more than 0.03 above MONAI's."
         },
         footer = {
             "  ./asyndgan quality --run demo",
@@ -78,8 +80,8 @@ public final class QualityCommand implements Callable<Integer> {
             names = "--seeds",
             paramLabel = "N",
             description =
-                    "U-Nets per stage, or 0 for only the sheets and the differences between slices (${DEFAULT-VALUE}).")
-    private int seeds = 1;
+                    "U-Nets per stage, and MONAI's per training set; 0 trains none of those. Default: 3 with --data, else 1.")
+    private Integer givenSeeds;
 
     @Option(
             names = "--generator-samples",
@@ -94,14 +96,15 @@ public final class QualityCommand implements Callable<Integer> {
     private Long steps;
 
     private final List<List<String>> rows = new ArrayList<>();
+    private final List<List<String>> ratioRows = new ArrayList<>();
 
     @Override
     public Integer call() {
-        if (seeds < 0) {
-            throw new IllegalArgumentException("--seeds " + seeds + " must be 0 or more");
+        if (seeds() < 0) {
+            throw new IllegalArgumentException("--seeds " + seeds() + " must be 0 or more");
         }
-        if (stages.isEmpty() && (seeds != 1 || samples != null || steps != null)) {
-            throw new IllegalArgumentException("--seeds, --generator-samples and --segmentation-steps need --stages");
+        if (stages.isEmpty() && (samples != null || steps != null)) {
+            throw new IllegalArgumentException("--generator-samples and --segmentation-steps need --stages");
         }
         if (!stages.isEmpty() && data != null) {
             throw new IllegalArgumentException("--stages scores finished runs; leave out --data");
@@ -109,14 +112,35 @@ public final class QualityCommand implements Callable<Integer> {
         if (data != null) {
             return trainAndCompare();
         }
-        names.forEach(stages.isEmpty() ? this::compare : this::scoreStages);
+        if (stages.isEmpty()) {
+            Optional<Monai> monai = findMonai();
+            names.forEach(name -> compare(name, monai));
+            if (seeds() > 0 && monai.isEmpty()) {
+                System.out.println("\n" + Monai.HOW_TO_INSTALL);
+            }
+        } else {
+            names.forEach(this::scoreStages);
+        }
         return 0;
+    }
+
+    /** One seed's ratio varies by about as much as the tolerance of --data. */
+    private int seeds() {
+        return givenSeeds != null ? givenSeeds : data != null ? 3 : 1;
+    }
+
+    private Optional<Monai> findMonai() {
+        return seeds() == 0 ? Optional.empty() : Monai.find();
     }
 
     private int trainAndCompare() {
         List<String> failures = new ArrayList<>();
         List<RecordedResult> chosen = names.stream().map(this::find).toList();
         BuildStamp.ofClassPath().claim(runs);
+        Optional<Monai> monai = findMonai();
+        if (seeds() > 0 && monai.isEmpty()) {
+            throw new IllegalStateException(Monai.HOW_TO_INSTALL + " To leave out their check, add --seeds 0.");
+        }
         for (RecordedResult recorded : chosen) {
             int status = train(recorded);
             if (status == LocalRun.STOPPED) {
@@ -127,8 +151,10 @@ public final class QualityCommand implements Callable<Integer> {
             }
             // A run with a copy alarm fails, but has finished.
             if (Files.exists(folderOf(recorded).report())) {
-                List<UNetScore> scores = compare(recorded.run());
+                Compared compared = compare(recorded.run(), monai);
+                List<UNetScore> scores = compared.scores();
                 failures.addAll(recorded.losses(median(scores, Kind.ASYNDGAN), median(scores, Kind.FINAL)));
+                failures.addAll(compared.overstatements());
             }
             failures.forEach(System.out::println);
         }
@@ -175,12 +201,12 @@ public final class QualityCommand implements Callable<Integer> {
         Engine.useThreads(1);
         try (Screen screen = Screen.open()) {
             screen.stage("Run " + name);
-            print(new StageScores(folder, LocalData.of(folder), run, seeds).table(stages, screen), screen);
+            print(new StageScores(folder, LocalData.of(folder), run, seeds()).table(stages, screen), screen);
         }
     }
 
     /** Prints a run's details and all rows so far, because the next row may take hours. */
-    private List<UNetScore> compare(String name) {
+    private Compared compare(String name, Optional<Monai> monai) {
         RunFolder folder = RunFolder.existing(runs, name);
         LogFile.anywhere();
         Engine.useThreads(folder.threads().orElse(1));
@@ -194,8 +220,25 @@ public final class QualityCommand implements Callable<Integer> {
             print(Utility.of(scores).tables().get(0), screen);
             print(GainTable.of(scores, local.siteNames()), screen);
             print(new TextTable(HEADER, rows), screen);
-            return scores;
+            if (monai.isEmpty()) {
+                return new Compared(scores, List.of());
+            }
+            double real = realDice(folder, local, screen);
+            screen.stage("MONAI's U-Nets");
+            var ratios = new Ratios(
+                    name, median(scores, Kind.ASYNDGAN), real, monai.get().score(folder, seeds(), screen::note));
+            ratioRows.addAll(ratios.rows());
+            print(new TextTable(Ratios.HEADER, ratioRows), screen);
+            return new Compared(scores, ratios.overstatements());
         }
+    }
+
+    /** The Dice that {@code train} divides by: that of all real images with as many steps as the synthetic ones. */
+    private static double realDice(RunFolder folder, LocalData data, Screen screen) {
+        RunSettings run = folder.run();
+        TrainingSet all = Scoring.ALL_REAL.baselines(data.siteNames()).getFirst();
+        return score(all, data.baselines(run, folder.path().resolve("baselines")), run, screen)
+                .dice();
     }
 
     /** The run's own scores, those of its single sites, and those of FedAvg and all real images with as many steps as its final model. */
@@ -251,4 +294,6 @@ public final class QualityCommand implements Callable<Integer> {
                 .mapToDouble(UNetScore::dice)
                 .toArray();
     }
+
+    private record Compared(List<UNetScore> scores, List<String> overstatements) {}
 }

@@ -27,7 +27,7 @@ class ExperimentsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "quality --seeds=2, need --stages",
+        "quality --generator-samples=2, need --stages",
         "quality --stages=DRAFT --data=DATA, leave out --data",
         "attack --on=masks, either --run or --data",
         "attack --on=weights --run=r --image-size=32, has its own --image-size"

@@ -1,0 +1,39 @@
+package org.asyndgan.lab.experiment;
+
+import java.util.List;
+
+/**
+ * What {@link Monai}'s U-Nets reach on a run's test patients.
+ *
+ * @param dimensions 2 or 3
+ * @param synthetic the Dice from the exported files, by seed
+ * @param real the Dice from the run's real training cases, by seed
+ */
+record IndependentScore(int dimensions, List<Double> synthetic, List<Double> real) {
+
+    IndependentScore {
+        synthetic = List.copyOf(synthetic);
+        real = List.copyOf(real);
+    }
+
+    String name() {
+        return "MONAI " + dimensions + "-D";
+    }
+
+    double syntheticDice() {
+        return mean(synthetic);
+    }
+
+    double realDice() {
+        return mean(real);
+    }
+
+    /** NaN if the real cases have taught nothing. */
+    double ratio() {
+        return realDice() > 0 ? syntheticDice() / realDice() : Double.NaN;
+    }
+
+    private static double mean(List<Double> dice) {
+        return dice.stream().mapToDouble(Double::doubleValue).average().orElse(Double.NaN);
+    }
+}
