@@ -391,6 +391,14 @@ public final class Scan {
         };
     }
 
+    /** Resamples a slice of the channel at one of the {@link #positionsOf} to [1, H, W], without any mapping or clipping. */
+    public FloatTensor inOwnUnit(int position, int z, Resize size) {
+        return size.of(
+                height(),
+                width(),
+                List.copyOf(channels.values()).get(position).slices().apply(z));
+    }
+
     /** The channels of a slice on its own grid, by name, normalised as in the given {@link #suggestedChannels}. */
     public Map<String, IntToDoubleFunction> normalizedSlice(int z, List<Modality> suggested) {
         Map<String, IntToDoubleFunction> slice = new TreeMap<>();
