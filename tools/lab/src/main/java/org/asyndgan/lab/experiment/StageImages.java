@@ -1,5 +1,9 @@
 package org.asyndgan.lab.experiment;
 
+import org.asyndgan.lab.experiment.StageCases.Case;
+import org.asyndgan.imaging.image.FieldOfView;
+import org.asyndgan.base.EvenlySpaced;
+import java.util.stream.IntStream;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -46,42 +50,51 @@ import org.asyndgan.unet.SegmentationData;
  */
 record StageImages(RunFolder folder, LocalData data, GeneratorFile generator, RunSettings run, List<SiteId> sites) {
 
-    /** Returns the cases of a stage, each as its slices at full size and without the body class. */
-    List<List<TrainingSample>> of(Stage stage) {
-        return switch (stage) {
-            case REAL -> ofSites(data.sites(), site -> SegmentationData.windows(run, data.loadLabelled(site, run)));
-            case SHRUNK -> ofSites(data.sites(), this::shrunk);
-            case DENOISERS ->
-                ofSites(
+    StageCases of(Stage stage) {
+        return new StageCases(
+                switch (stage) {
+                    case REAL ->
+                        data.sites().stream().flatMap(site -> real(site).stream()).toList();
+                    case SHRUNK ->
+                        data.sites().stream().flatMap(site -> shrunk(site).stream()).toList();
+                    case DENOISERS ->
                         data.sites().stream()
                                 .filter(site -> sites.contains(new SiteId(site.name())))
-                                .toList(),
-                        this::fromDenoiser);
-            case DRAFT -> rendered(run.with("generator.realMasks", true), Stages::untied);
-            case VOLUMES -> rendered(run.with("generator.realMasks", true), Stages::drafts);
-            case NEW_MASKS -> rendered(run, Stages::drafts);
-            case UPSCALER -> rendered(run, Stages::upscaled);
-            case REFINER -> rendered(run, Stages::finished);
-        };
+                                .flatMap(site -> fromDenoiser(site).stream())
+                                .toList();
+                    case DRAFT -> rendered(run.with("generator.realMasks", true), Stages::untied);
+                    case VOLUMES -> rendered(run.with("generator.realMasks", true), Stages::drafts);
+                    case NEW_MASKS -> rendered(run, Stages::drafts);
+                    case UPSCALER -> rendered(run, Stages::upscaled);
+                    case REFINER -> rendered(run, Stages::finished);
+                });
     }
 
-    /** Divides each site's samples into its volumes. They are in the order of its images, which they may repeat. */
-    private List<List<TrainingSample>> ofSites(
-            List<SiteFolder> chosen, Function<SiteFolder, List<TrainingSample>> samples) {
-        List<List<TrainingSample>> cases = new ArrayList<>();
-        for (SiteFolder site : chosen) {
-            SiteDataset images = data.load(site, run);
-            for (List<TrainingSample> pass : LazyList.partition(samples.apply(site), images.trainSize())) {
-                images.imagesByVolume().forEach(own -> cases.add(pass.subList(own.get(0), own.get(0) + own.size())));
-            }
-        }
-        return cases;
+    private List<Case> real(SiteFolder site) {
+        SiteDataset images = data.loadLabelled(site, run);
+        List<TrainingSample> samples = SegmentationData.windows(run, images);
+        return volumesOf(images).stream()
+                .map(own -> new Case(
+                        new LazyList<>(own.size(), z -> samples.get(own.get(z))),
+                        images.fieldOfView(own.getFirst() / run.image().views())))
+                .toList();
     }
 
-    private List<TrainingSample> shrunk(SiteFolder site) {
+    /** The samples of each picture or volume, numbered by image and then by view. */
+    private List<List<Integer>> volumesOf(SiteDataset images) {
+        int views = run.image().views();
+        return images.imagesByVolume().stream()
+                .flatMap(own -> IntStream.range(0, views)
+                        .mapToObj(view ->
+                                own.stream().map(image -> image * views + view).toList()))
+                .toList();
+    }
+
+    private List<Case> shrunk(SiteFolder site) {
         SharedMasks masks = planOf(site).masks();
-        List<String> ids = masks.idsOfCases().stream().flatMap(List::stream).toList();
-        return enlarged(masks, ids, id -> masks.draftSample(ids.get(id)).image());
+        return fromDrafts(site, masks, volumesOf(data.load(site, run)), ids -> ids.stream()
+                .map(id -> masks.draftSample(id).image())
+                .toList());
     }
 
     private DenoiserPlan planOf(SiteFolder site) {
@@ -90,25 +103,49 @@ record StageImages(RunFolder folder, LocalData data, GeneratorFile generator, Ru
                 folder.run(), LocalData.sharedMasks(folder, data.loadAsShared(folder, site, run), secret), secret);
     }
 
-    /** Generates as many images for each real mask as the data set has, but at least one. */
-    private List<TrainingSample> fromDenoiser(SiteFolder site) {
+    /** Generates about as many images as the data set has, for evenly spaced or repeated real masks. */
+    private List<Case> fromDenoiser(SiteFolder site) {
         DenoiserPlan plan = planOf(site);
         TrainedDenoiser trained = DenoiserTraining.stored(
                         plan, folder.stateOf("site-" + site.name()), System.err::println)
                 .orElseThrow();
         long real = (long) data.summary().trainImages() * run.image().views();
-        int passes = (int) Math.max(1, Math.round((double) run.samples(real) / real));
+        double passes = (double) run.samples(real) / real;
+        List<List<Integer>> volumes = volumesOf(data.load(site, run));
+        List<List<Integer>> chosen = EvenlySpaced.of(
+                LazyList.concat(Collections.nCopies((int) Math.ceil(passes), volumes)),
+                (int) Math.ceil(passes * volumes.size()));
         SplittableRandom random = new Seed(run.seed()).at(site.name()).random();
         try (SliceDenoiser denoiser = plan.open(trained)) {
-            List<String> ids = LazyList.concat(
-                    Collections.nCopies(passes, denoiser.slices().ids()));
-            List<FloatTensor> drafts = denoiser.generate(
-                    denoiser.slices().real(ids),
-                    generator.schedule(),
-                    run.draft().guidanceRule(),
-                    shape -> Diffusion.noise(random, shape));
-            return enlarged(plan.masks(), ids, drafts::get);
+            return fromDrafts(
+                    site,
+                    plan.masks(),
+                    chosen,
+                    ids -> denoiser.generate(
+                            denoiser.slices().real(ids),
+                            generator.schedule(),
+                            run.draft().guidanceRule(),
+                            shape -> Diffusion.noise(random, shape)));
         }
+    }
+
+    /** @param drafting returns the drafts for some mask ids */
+    private List<Case> fromDrafts(
+            SiteFolder site,
+            SharedMasks masks,
+            List<List<Integer>> volumes,
+            Function<List<String>, List<FloatTensor>> drafting) {
+        List<String> all = LazyList.concat(masks.idsOfCases());
+        List<String> ids = volumes.stream().flatMap(List::stream).map(all::get).toList();
+        List<TrainingSample> samples = enlarged(masks, ids, drafting.apply(ids)::get);
+        List<Case> cases = new ArrayList<>();
+        int first = 0;
+        for (List<Integer> own : volumes) {
+            FieldOfView view = data.load(site, run).fieldOfView(own.getFirst() / run.image().views());
+            cases.add(new Case(samples.subList(first, first + own.size()), view));
+            first += own.size();
+        }
+        return cases;
     }
 
     private List<TrainingSample> enlarged(SharedMasks masks, List<String> ids, IntFunction<FloatTensor> drafts) {
@@ -121,8 +158,8 @@ record StageImages(RunFolder folder, LocalData data, GeneratorFile generator, Ru
         }));
     }
 
-    private List<List<TrainingSample>> rendered(RunSettings planned, Function<Stages, List<TrainingSample>> stage) {
-        List<List<TrainingSample>> cases = new ArrayList<>();
+    private List<Case> rendered(RunSettings planned, Function<Stages, List<TrainingSample>> stage) {
+        List<Case> cases = new ArrayList<>();
         List<DatasetPlan.Case> plan = data.datasetPlan(folder, planned, sites).cases();
         List<Order> orders = new LazyList<>(plan.size(), number -> {
             DatasetPlan.Case one = plan.get(number);
@@ -131,7 +168,7 @@ record StageImages(RunFolder folder, LocalData data, GeneratorFile generator, Ru
         try (CaseRenderer renderer = CaseRenderer.open(run, generator.schedule(), generator.weights())) {
             renderer.renderAll(orders, stage, (order, slices) -> {
                 Progress.report("cases", cases.size() + 1L, orders.size());
-                return cases.add(slices);
+                return cases.add(new Case(slices, order.mask().fieldOfView()));
             });
         }
         return cases;

@@ -56,7 +56,7 @@ record StageScores(RunFolder folder, LocalData data, RunSettings run, int seeds)
         OptionalDouble realDifference = OptionalDouble.empty();
         for (Stage stage : stages) {
             screen.stage("Stage " + stage);
-            List<List<TrainingSample>> cases = images.of(stage);
+            List<List<TrainingSample>> cases = images.of(stage).volumes();
 
             new ResultFolder(folder.path())
                     .write(
@@ -64,7 +64,7 @@ record StageScores(RunFolder folder, LocalData data, RunSettings run, int seeds)
                             file -> ContactSheet.write(file, planes(cases), SHEET_ROWS, run));
             if (cases.stream().anyMatch(slices -> slices.size() > 1)) {
                 if (realDifference.isEmpty()) {
-                    realDifference = OptionalDouble.of(sliceDifference(images.of(Stage.REAL)));
+                    realDifference = OptionalDouble.of(sliceDifference(images.of(Stage.REAL).volumes()));
                 }
                 double ratio = sliceDifference(cases) / realDifference.getAsDouble();
                 screen.note(

@@ -115,9 +115,9 @@ class FinishedRunTest {
                         .isNotEmptyFile());
         GeneratorFile generator = GeneratorFile.read(RunFolder.findResult(run.path(), GeneratorFile.NAME));
         var images = new StageImages(run, LocalData.of(run), generator, run.run(), generator.sites());
-        assertThat(LazyList.concat(images.of(Stage.REFINER)))
+        assertThat(images.of(Stage.REFINER).samples())
                 .containsExactlyElementsOf(SyntheticFolder.of(run.path()).samples());
-        assertThat(LazyList.concat(images.of(Stage.NEW_MASKS)))
+        assertThat(images.of(Stage.NEW_MASKS).samples())
                 .zipSatisfy(SyntheticFolder.of(run.path()).samples(), (draft, refined) -> {
                     assertThat(draft.labels()).isEqualTo(refined.labels());
                     // After three steps, the refiner adds little but its initial grain of up to one grey level.
