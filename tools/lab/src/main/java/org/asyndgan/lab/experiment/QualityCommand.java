@@ -201,7 +201,9 @@ public final class QualityCommand implements Callable<Integer> {
         Engine.useThreads(1);
         try (Screen screen = Screen.open()) {
             screen.stage("Run " + name);
-            print(new StageScores(folder, LocalData.of(folder), run, seeds()).table(stages, screen), screen);
+            new StageScores(folder, LocalData.of(folder), run, seeds())
+                    .tables(stages, screen)
+                    .forEach(table -> print(table, screen));
         }
     }
 

@@ -1,15 +1,13 @@
 package org.asyndgan.lab.experiment;
 
-import org.asyndgan.lab.experiment.StageCases.Case;
-import org.asyndgan.imaging.image.FieldOfView;
-import org.asyndgan.base.EvenlySpaced;
-import java.util.stream.IntStream;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.Function;
 import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+import org.asyndgan.base.EvenlySpaced;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.LazyList;
 import org.asyndgan.base.Progress;
@@ -34,7 +32,9 @@ import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.Crop;
 import org.asyndgan.imaging.image.DraftGrid;
+import org.asyndgan.imaging.image.FieldOfView;
 import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.lab.experiment.StageCases.Case;
 import org.asyndgan.nn.diffusion.Diffusion;
 import org.asyndgan.protocol.MaskUse;
 import org.asyndgan.protocol.RunSettings;
@@ -54,9 +54,13 @@ record StageImages(RunFolder folder, LocalData data, GeneratorFile generator, Ru
         return new StageCases(
                 switch (stage) {
                     case REAL ->
-                        data.sites().stream().flatMap(site -> real(site).stream()).toList();
+                        data.sites().stream()
+                                .flatMap(site -> real(site).stream())
+                                .toList();
                     case SHRUNK ->
-                        data.sites().stream().flatMap(site -> shrunk(site).stream()).toList();
+                        data.sites().stream()
+                                .flatMap(site -> shrunk(site).stream())
+                                .toList();
                     case DENOISERS ->
                         data.sites().stream()
                                 .filter(site -> sites.contains(new SiteId(site.name())))
@@ -92,9 +96,11 @@ record StageImages(RunFolder folder, LocalData data, GeneratorFile generator, Ru
 
     private List<Case> shrunk(SiteFolder site) {
         SharedMasks masks = planOf(site).masks();
-        return fromDrafts(site, masks, volumesOf(data.load(site, run)), ids -> ids.stream()
-                .map(id -> masks.draftSample(id).image())
-                .toList());
+        return fromDrafts(
+                site,
+                masks,
+                volumesOf(data.load(site, run)),
+                ids -> ids.stream().map(id -> masks.draftSample(id).image()).toList());
     }
 
     private DenoiserPlan planOf(SiteFolder site) {
@@ -112,9 +118,9 @@ record StageImages(RunFolder folder, LocalData data, GeneratorFile generator, Ru
         long real = (long) data.summary().trainImages() * run.image().views();
         double passes = (double) run.samples(real) / real;
         List<List<Integer>> volumes = volumesOf(data.load(site, run));
-        List<List<Integer>> chosen = EvenlySpaced.of(
-                LazyList.concat(Collections.nCopies((int) Math.ceil(passes), volumes)),
-                (int) Math.ceil(passes * volumes.size()));
+        List<List<Integer>> chosen =
+                EvenlySpaced.of(LazyList.concat(Collections.nCopies((int) Math.ceil(passes), volumes)), (int)
+                        Math.ceil(passes * volumes.size()));
         SplittableRandom random = new Seed(run.seed()).at(site.name()).random();
         try (SliceDenoiser denoiser = plan.open(trained)) {
             return fromDrafts(
@@ -141,7 +147,8 @@ record StageImages(RunFolder folder, LocalData data, GeneratorFile generator, Ru
         List<Case> cases = new ArrayList<>();
         int first = 0;
         for (List<Integer> own : volumes) {
-            FieldOfView view = data.load(site, run).fieldOfView(own.getFirst() / run.image().views());
+            FieldOfView view = data.load(site, run)
+                    .fieldOfView(own.getFirst() / run.image().views());
             cases.add(new Case(samples.subList(first, first + own.size()), view));
             first += own.size();
         }

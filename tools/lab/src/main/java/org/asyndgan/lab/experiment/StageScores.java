@@ -1,9 +1,11 @@
 package org.asyndgan.lab.experiment;
 
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.TreeMap;
 import java.util.stream.DoubleStream;
@@ -12,7 +14,9 @@ import java.util.stream.Stream;
 import org.apache.commons.math3.util.MathArrays;
 import org.asyndgan.base.EvenlySpaced;
 import org.asyndgan.base.FloatTensor;
+import org.asyndgan.base.FolderTree;
 import org.asyndgan.base.LazyList;
+import org.asyndgan.base.OnExit;
 import org.asyndgan.base.Progress;
 import org.asyndgan.cli.plan.LocalData;
 import org.asyndgan.cli.plan.RunFolder;
@@ -35,7 +39,6 @@ import org.asyndgan.unet.TrainingSet;
 /**
  * Finds the stage at which a run's images lose their value, by training U-Nets on the images of each.
  *
- *
  * @param run the run's settings, of which the size of the data set may be changed
  * @param seeds the number of U-Nets per stage, which share its images. The first has the run's seed
  */
@@ -43,20 +46,30 @@ record StageScores(RunFolder folder, LocalData data, RunSettings run, int seeds)
 
     private static final List<String> HEADER =
             List.of("stage", "seed", "Dice on test patients", "on training patients");
+    private static final List<String> INDEPENDENT_HEADER =
+            List.of("stage", "network", "Dice on test patients", "ratio to real cases");
 
     private static final int MAX_SCORED_CASES_PER_SITE = 80;
     private static final int SHEET_ROWS = 3;
     private static final int SHEET_CASES = 9;
 
     /** Scores these stages, and writes a contact sheet of each into the run's folder. */
-    TextTable table(List<Stage> stages, Screen screen) {
+    List<TextTable> tables(List<Stage> stages, Screen screen) {
         GeneratorFile generator = GeneratorFile.read(RunFolder.findResult(folder.path(), GeneratorFile.NAME));
         var images = new StageImages(folder, data, generator, run, generator.sites());
         List<List<String>> rows = new ArrayList<>();
+        var intensities = new StageIntensities(data, run);
+        Optional<Monai> monai = seeds == 0 ? Optional.empty() : Monai.find();
+        if (seeds > 0 && monai.isEmpty()) {
+            screen.note(Monai.HOW_TO_INSTALL);
+        }
+        List<List<String>> independent = new ArrayList<>();
         OptionalDouble realDifference = OptionalDouble.empty();
         for (Stage stage : stages) {
             screen.stage("Stage " + stage);
-            List<List<TrainingSample>> cases = images.of(stage).volumes();
+            StageCases generated = images.of(stage);
+            intensities.add(stage, generated);
+            List<List<TrainingSample>> cases = generated.volumes();
 
             new ResultFolder(folder.path())
                     .write(
@@ -64,15 +77,35 @@ record StageScores(RunFolder folder, LocalData data, RunSettings run, int seeds)
                             file -> ContactSheet.write(file, planes(cases), SHEET_ROWS, run));
             if (cases.stream().anyMatch(slices -> slices.size() > 1)) {
                 if (realDifference.isEmpty()) {
-                    realDifference = OptionalDouble.of(sliceDifference(images.of(Stage.REAL).volumes()));
+                    realDifference = OptionalDouble.of(
+                            sliceDifference(images.of(Stage.REAL).volumes()));
                 }
                 double ratio = sliceDifference(cases) / realDifference.getAsDouble();
                 screen.note(
                         "Neighbouring slices differ " + TextTable.decimal(ratio, 2) + " times as much as real ones.");
             }
             rows.addAll(rows(stage, cases, screen));
+            monai.ifPresent(judge -> independent.addAll(independentRows(judge, stage, generated, generator, screen)));
         }
-        return new TextTable(HEADER, rows);
+        return Stream.of(
+                        intensities.table(),
+                        new TextTable(HEADER, rows),
+                        new TextTable(INDEPENDENT_HEADER, independent))
+                .filter(table -> !table.rows().isEmpty())
+                .toList();
+    }
+
+    /** The files are deleted again, because those of the first stages are real images that look like a data set. */
+    private List<List<String>> independentRows(
+            Monai monai, Stage stage, StageCases cases, GeneratorFile generator, Screen screen) {
+        Path export = folder.path().resolve("stages").resolve(stage.name());
+        FolderTree.discard(export);
+        try (var _ = new OnExit(() -> FolderTree.discard(export))) {
+            cases.export(export, run, generator);
+            return monai.score(folder, export, seeds, screen::note).stream()
+                    .map(score -> row(stage, score.name(), new double[] {score.syntheticDice(), score.ratio()}))
+                    .toList();
+        }
     }
 
     /** Cuts evenly spaced cases in each of their planes. The side views are stretched to squares. */
@@ -119,9 +152,9 @@ record StageScores(RunFolder folder, LocalData data, RunSettings run, int seeds)
         return rows;
     }
 
-    private static List<String> row(Stage stage, String seed, double[] dice) {
+    private static List<String> row(Stage stage, String name, double[] dice) {
         return Stream.concat(
-                        Stream.of(stage.name(), seed),
+                        Stream.of(stage.name(), name),
                         DoubleStream.of(dice).mapToObj(value -> TextTable.decimal(value, 3)))
                 .toList();
     }

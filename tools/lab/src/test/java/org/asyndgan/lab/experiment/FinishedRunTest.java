@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
 import org.asyndgan.base.FloatTensor;
-import org.asyndgan.base.LazyList;
 import org.asyndgan.cli.Asyndgan;
 import org.asyndgan.cli.dataset.SyntheticFolder;
 import org.asyndgan.cli.plan.LocalData;
@@ -91,15 +90,23 @@ class FinishedRunTest {
 
     @Test
     void scoresAStageForEachSeedAndTheirMean() {
-        List<List<String>> rows = rows("quality", "--stages=DRAFT", "--seeds=2", "--generator-samples=30");
+        List<List<String>> rows = rows("quality", "--stages=DRAFT", "--seeds=2", "--generator-samples=30").stream()
+                .filter(row -> row.size() == 4 && row.get(1).matches("1|2|mean"))
+                .toList();
 
-        assertThat(rows).extracting(row -> row.get(1)).hasSize(5).endsWith("1", "2", "mean");
-        double[] dice = rows.stream()
-                .skip(2)
-                .mapToDouble(row -> Double.parseDouble(row.get(2)))
-                .toArray();
+        assertThat(rows).extracting(row -> row.get(1)).containsExactly("1", "2", "mean");
+        double[] dice =
+                rows.stream().mapToDouble(row -> Double.parseDouble(row.get(2))).toArray();
         assertThat(dice[0]).isNotEqualTo(dice[1]);
         assertThat(dice[2]).isCloseTo((dice[0] + dice[1]) / 2, within(0.0011));
+    }
+
+    @Test
+    void findsNoDriftInTheRealImages() {
+        List<List<String>> rows = rows("quality", "--stages=REAL", "--seeds=0");
+
+        assertThat(rows.getFirst()).endsWith("difference in spreads");
+        assertThat(Double.parseDouble(rows.getLast().getLast())).isCloseTo(0, within(0.25));
     }
 
     @Test
@@ -117,6 +124,12 @@ class FinishedRunTest {
         var images = new StageImages(run, LocalData.of(run), generator, run.run(), generator.sites());
         assertThat(images.of(Stage.REFINER).samples())
                 .containsExactlyElementsOf(SyntheticFolder.of(run.path()).samples());
+        Path export = folder.resolve("exported");
+        images.of(Stage.REFINER).export(export, run.run(), generator);
+        assertThat(new SyntheticFolder(export).imageFiles())
+                .zipSatisfy(
+                        SyntheticFolder.of(run.path()).imageFiles(),
+                        (file, own) -> assertThat(file).hasSameBinaryContentAs(own));
         assertThat(images.of(Stage.NEW_MASKS).samples())
                 .zipSatisfy(SyntheticFolder.of(run.path()).samples(), (draft, refined) -> {
                     assertThat(draft.labels()).isEqualTo(refined.labels());
