@@ -126,22 +126,27 @@ def unit_curve(channel: str, mapping: str) -> tuple[np.ndarray, np.ndarray] | No
 
 def normalise(volume, channel, settings, size, window=percentile_window):
     """Maps the slices [Z, H, W] of a channel to [-1, 1] by its rule, and resizes them."""
+    is_cubic = settings.get("resampling") == "CUBIC"
+
     def resized(values, missing=-1):
-        return resize(torch.from_numpy(values).float().nan_to_num(missing), size)
+        values = torch.from_numpy(values).float().nan_to_num(missing)
+        return F.interpolate(values[None], size, mode="bicubic", antialias=True)[0] if is_cubic else resize(values, size)
 
     if np.nanmin(volume) == np.nanmax(volume):  # A constant channel counts as missing.
         return resized(np.full(volume.shape, -1.0))
     mapping = settings.get("mapping", "PIECEWISE_LINEAR")
     curve = unit_curve(channel, mapping)
-    if curve and mapping == "SMOOTH":
+    if curve and is_cubic:
         units = resized(np.clip(volume, *curve[0][[0, -1]]), curve[0][0])
         return torch.from_numpy(np.interp(units.numpy(), *curve)).float()
     if curve:
         return resized(np.interp(volume, *curve))
     is_colour = window is picture_window and len(volume) == 3 and mapping == "SMOOTH"
     if is_colour or channel.endswith(":none"):
-        return resized(np.interp(volume, [0, 255 if volume.dtype == np.uint8 else 65535], [-1, 1]))
-    return resized(np.interp(volume, window(volume), [-1, 1]))
+        ends = 0, 255 if volume.dtype == np.uint8 else 65535
+    else:
+        ends = window(volume)
+    return resized(np.interp(volume, ends, [-1, 1])).clamp(-1, 1)
 
 
 def resize(x, size):

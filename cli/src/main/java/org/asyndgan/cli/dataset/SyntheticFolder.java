@@ -536,7 +536,11 @@ public record SyntheticFolder(Path path) {
         if (!run.dataset().hasVolumes()) {
             TrainingSample sample = slices.get(0);
             Resize size = one.size(run);
-            writer.picture(name, size.of(sample.image()), size.smoothly(sample.labels()), run.isRgb());
+            writer.picture(
+                    name,
+                    run.image().resampling().of(sample.image(), size),
+                    size.smoothly(sample.labels()),
+                    run.isRgb());
             return;
         }
         try {

@@ -56,6 +56,8 @@ public final class RunFlags {
             "weighting",
             "image.patch",
             "image.mapping",
+            "image.resampling",
+            "generator.keepsMeans",
             "image.bodyCrop",
             "image.classNames",
             "image.regions",

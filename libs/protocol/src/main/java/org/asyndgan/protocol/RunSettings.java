@@ -31,6 +31,7 @@ import org.asyndgan.imaging.image.FieldOfView;
 import org.asyndgan.imaging.image.Frame;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.image.OutlineDetail;
+import org.asyndgan.imaging.image.Resampling;
 import org.asyndgan.imaging.profile.ClassProfile;
 import org.asyndgan.imaging.profile.ClassProfileText;
 import org.asyndgan.imaging.profile.RunProfile;
@@ -359,7 +360,7 @@ public record RunSettings(
 
     /** The conversion between an image with this field of view and its draft. */
     public DraftGrid draftGrid(FieldOfView view) {
-        return DraftGrid.of(view.in(image.size()), draftSize());
+        return DraftGrid.of(view.in(image.size()), draftSize(), image.resampling());
     }
 
     /** Whether the drafts of a volume show only its body. */
@@ -480,7 +481,8 @@ public record RunSettings(
                 image.body(),
                 image.outline(),
                 image.bodyCrop(),
-                image.mapping());
+                image.mapping(),
+                image.resampling());
     }
 
     /** The power of 2 by which the image size must be divisible to fit the three networks. */
@@ -570,6 +572,9 @@ public record RunSettings(
 
             @Help("How values with a unit, such as HU, and colours are mapped to the networks' range")
             IntensityMapping mapping,
+
+            @Help("How images are resized; LINEAR blurs thin structures more than CUBIC")
+            Resampling resampling,
 
             @Help("Pixel values in the label files, one per class, background first")
             List<Integer> labels,
@@ -754,6 +759,10 @@ public record RunSettings(
 
             @Help("Gives the refiner the mask, so that it can restore classes that are too thin for the draft")
             boolean seesMask,
+
+            @Help(
+                    "Gives each class of a refined image the mean intensity that it has in the draft, unless the refiner sees the mask")
+            boolean keepsMeans,
 
             @Help("Length of the site embedding given to the generator; 0 disables it, as in the paper")
             int siteCode,

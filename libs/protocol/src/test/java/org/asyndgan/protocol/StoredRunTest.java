@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import org.asyndgan.base.format.StoredFormat;
 import org.asyndgan.imaging.dataset.IntensityMapping;
 import org.asyndgan.imaging.image.OutlineDetail;
+import org.asyndgan.imaging.image.Resampling;
 import org.asyndgan.nn.diffusion.Guidance;
 import org.asyndgan.nn.diffusion.GuidanceScope;
 import org.junit.jupiter.api.Test;
@@ -40,6 +41,8 @@ class StoredRunTest {
         assertThat(run.dataset().outline()).isEqualTo(OutlineDetail.EXACT);
         assertThat(run.draft().coupling()).isEqualTo(coupling);
         assertThat(run.draft().guidanceRule()).isEqualTo(new Guidance(1.6, GuidanceScope.ALL_LEVELS));
+        assertThat(run.image().resampling()).isEqualTo(Resampling.LINEAR);
+        assertThat(run.generator().keepsMeans()).isFalse();
         assertThat(run.image().mapping()).isEqualTo(IntensityMapping.PIECEWISE_LINEAR);
     }
 

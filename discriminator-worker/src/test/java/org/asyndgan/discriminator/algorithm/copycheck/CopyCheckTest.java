@@ -34,6 +34,7 @@ import org.asyndgan.imaging.image.Crop;
 import org.asyndgan.imaging.image.Dihedral;
 import org.asyndgan.imaging.image.DraftGrid;
 import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.imaging.image.Resampling;
 import org.asyndgan.imaging.image.Resize;
 import org.asyndgan.imaging.image.Unlabelled;
 import org.asyndgan.imaging.image.Warp;
@@ -323,7 +324,7 @@ class CopyCheckTest {
                 Map.of("image.body", true, "image.plane", "AXIAL", "image.spacing", 1.0, "image.sliceSpacing", 1.0));
         SharedMasks site = TexturedSite.of(pictures, 8).masks();
         var search = new DatasetCopyFinder(volumes, site);
-        var otherBody = new DraftGrid(new Box(24, 4, 92, 116), 128, Dihedral.IDENTITY, 64);
+        var otherBody = new DraftGrid(new Box(24, 4, 92, 116), 128, Dihedral.IDENTITY, 64, Resampling.LINEAR);
         IntFunction<TrainingSample> stretched = texture -> {
             TrainingSample sample = head(pictures, 3, texture);
             FloatTensor draft = new Resize(64, 64).of(sample.image());

@@ -142,7 +142,7 @@ public record CaseRenderer(RunSettings run, Network network, Optional<DraftNetwo
                 enlarged.apply(drafts.untied()),
                 enlarged.apply(drafts.tied()),
                 enlarged.apply(upscaled),
-                samples(mask, style, z -> refined(condition.apply(z, upscaled.get(z)))));
+                samples(mask, style, z -> finished(condition.apply(z, upscaled.get(z)), shown.get(z))));
     }
 
     private List<TrainingSample> samples(CaseMask mask, Style style, IntFunction<FloatTensor> image) {
@@ -166,7 +166,15 @@ public record CaseRenderer(RunSettings run, Network network, Optional<DraftNetwo
 
     /** Returns the finished image [C, H, W] in [-1, 1] for the condition of a whole mask. */
     public FloatTensor image(Condition condition, LabelMap mask, Style style) {
-        return inStyle(refined(condition), mask, style);
+        return inStyle(draft.isPresent() ? finished(condition, mask) : refined(condition), mask, style);
+    }
+
+    /** A refiner that sees the mask is meant to add the classes that the draft lacks. */
+    private FloatTensor finished(Condition condition, LabelMap mask) {
+        FloatTensor refined = refined(condition);
+        return run.generator().keepsMeans() && !run.generator().seesMask()
+                ? new ClassMeans(mask).restored(refined, condition.draft().row(0))
+                : refined;
     }
 
     private FloatTensor refined(Condition condition) {

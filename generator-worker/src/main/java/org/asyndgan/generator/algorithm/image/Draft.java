@@ -26,7 +26,7 @@ public record Draft(FloatTensor image, DraftGrid grid) {
                 .reshape(image.dim(0), Upscaler.FACTOR * side, Upscaler.FACTOR * side);
         return new Draft(
                 new Resize(factor * side, factor * side).of(large.clipped()),
-                new DraftGrid(grid.box(), grid.imageSide(), grid.flip(), factor * side));
+                new DraftGrid(grid.box(), grid.imageSide(), grid.flip(), factor * side, grid.resampling()));
     }
 
     /** Interpolates linearly between this draft, at 0, and another on the same grid, at 1. */

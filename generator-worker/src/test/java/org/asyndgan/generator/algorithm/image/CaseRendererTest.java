@@ -2,8 +2,10 @@ package org.asyndgan.generator.algorithm.image;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.Seed;
 import org.asyndgan.imaging.image.CaseMask;
@@ -12,6 +14,8 @@ import org.asyndgan.nn.network.Parameters;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SiteId;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class CaseRendererTest {
 
@@ -33,6 +37,36 @@ class CaseRendererTest {
             assertThat(renderer.render(equalSlices, style, new Seed(1)))
                     .hasSize(3)
                     .doesNotHaveDuplicates();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void theRefinerMovesAClassMeanOnlyIfTheRunAllowsIt(boolean keepsMeans) {
+        RunSettings run = RunSettings.DEFAULT.with(Map.of("image.size", SIDE, "generator.keepsMeans", keepsMeans));
+        LabelMap mask = LabelMap.generate(SIDE, SIDE, 2, p -> p % SIDE / 3 == 2 ? 1 : 0);
+        var draft = new DraftStyle(0, 1, List.of(0f, 0f), false, false, false, false);
+
+        try (CaseRenderer renderer = CaseRenderer.open(run)) {
+            Parameters weights = renderer.network().parameters();
+            var random = new SplittableRandom(1);
+            weights.assign(FloatTensor.generate(i -> 0.1 * random.nextGaussian(), weights.count())
+                    .toArray());
+            CaseRenderer.Stages stages = renderer.stages(
+                    CaseMask.generate(1, _ -> mask), new Style(new SiteId("east"), false, draft), new Seed(1));
+
+            FloatTensor change = stages.finished()
+                    .getFirst()
+                    .image()
+                    .plus(-1, stages.upscaled().getFirst().image());
+
+            double shift = IntStream.range(0, mask.size())
+                    .filter(p -> mask.at(p) == 1)
+                    .mapToDouble(change::at)
+                    .average()
+                    .orElseThrow();
+            assertThat(change.norm()).isGreaterThan(0.01);
+            assertThat(Math.abs(shift) < 1e-5).as("shift %s", shift).isEqualTo(keepsMeans);
         }
     }
 }

@@ -7,6 +7,7 @@ import org.asyndgan.imaging.image.Crop;
 import org.asyndgan.imaging.image.DraftGrid;
 import org.asyndgan.imaging.image.Frame;
 import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.imaging.image.Resampling;
 import org.asyndgan.nn.diffusion.PretrainedWeights;
 import org.asyndgan.nn.network.Network;
 import org.junit.jupiter.api.Test;
@@ -49,7 +50,7 @@ class DraftTest {
 
     private static Draft draftOf(FloatTensor image) {
         int size = image.dim(1);
-        var grid = DraftGrid.of(new Frame(size, size, size), SIDE);
+        var grid = DraftGrid.of(new Frame(size, size, size), SIDE, Resampling.CUBIC);
         return new Draft(grid.of(image), grid);
     }
 

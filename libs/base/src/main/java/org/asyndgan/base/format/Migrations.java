@@ -20,21 +20,16 @@ import java.util.Optional;
 public final class Migrations {
 
     /** The run settings that format 2 does not state, with the values that version 0.8.0 used. */
-    private static final Map<String, Object> IMPLIED_IN_2 = Map.of(
-            StoredFormat.FIELD,
-            2,
-            "image.outline",
-            "EXACT",
-            "image.bodyCrop",
-            true,
-            "image.mapping",
-            "PIECEWISE_LINEAR",
-            "draft.guidance",
-            1.6,
-            "draft.guidanceScope",
-            "ALL_LEVELS",
-            "draft.coupling",
-            "LAYOUT");
+    private static final Map<String, Object> IMPLIED_IN_2 = Map.ofEntries(
+            Map.entry(StoredFormat.FIELD, 2),
+            Map.entry("image.outline", "EXACT"),
+            Map.entry("image.bodyCrop", true),
+            Map.entry("image.mapping", "PIECEWISE_LINEAR"),
+            Map.entry("image.resampling", "LINEAR"),
+            Map.entry("draft.guidance", 1.6),
+            Map.entry("draft.guidanceScope", "ALL_LEVELS"),
+            Map.entry("draft.coupling", "LAYOUT"),
+            Map.entry("generator.keepsMeans", false));
 
     /** Where version 0.7.0 differed from that. */
     private static final Map<String, Object> IMPLIED_IN_1 =

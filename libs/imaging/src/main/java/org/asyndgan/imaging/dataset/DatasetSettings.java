@@ -2,6 +2,7 @@ package org.asyndgan.imaging.dataset;
 
 import java.util.List;
 import org.asyndgan.imaging.image.OutlineDetail;
+import org.asyndgan.imaging.image.Resampling;
 import org.asyndgan.imaging.image.Resize;
 import org.asyndgan.imaging.volume.Plane;
 
@@ -30,7 +31,8 @@ public record DatasetSettings(
         boolean body,
         OutlineDetail outline,
         boolean bodyCrop,
-        IntensityMapping mapping) {
+        IntensityMapping mapping,
+        Resampling resampling) {
 
     /** A picture that almost fills the input is padded instead, because resampling would only blur it. */
     private static final double MIN_ENLARGEMENT = 1.1;
@@ -75,7 +77,8 @@ public record DatasetSettings(
                 false,
                 OutlineDetail.COARSE,
                 false,
-                IntensityMapping.PIECEWISE_LINEAR);
+                IntensityMapping.PIECEWISE_LINEAR,
+                Resampling.LINEAR);
     }
 
     public boolean isRgb() {

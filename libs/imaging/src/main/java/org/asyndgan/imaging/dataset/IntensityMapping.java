@@ -17,8 +17,7 @@ public enum IntensityMapping {
      * the channel's window or range, so the curve is about linear there, and logarithmic beyond. An error of the generator is
      * then a small fraction of the value, also in bone and hot lesions. CT adds asinh((v + 1000) / 200) / 3, for the lungs.
      *
-     * <p>Such values are resampled before they are mapped, because a mean of mapped values is darker in thin bone. Colour
-     * pictures get no window of their own, which would strengthen their colours.
+     * <p>Colour pictures get no window of their own, which would strengthen their colours.
      */
     SMOOTH;
 

@@ -175,7 +175,7 @@ public final class MaskFolder {
             LabelMap labels = picture(file, classes);
             writer.picture(
                     name,
-                    new Resize(labels.height(), labels.width()).of(images.get(0)),
+                    run.resampling().of(images.get(0), new Resize(labels.height(), labels.width())),
                     classes.valuesOf(labels),
                     run.isRgb());
             return;
@@ -189,7 +189,7 @@ public final class MaskFolder {
                 run.channels().stream().map(run.mapping()::of).toList();
         Map<Integer, float[][]> channels = new TreeMap<>();
         for (int z = 0; z < grid.count(); z++) {
-            FloatTensor image = size.of(generated.image(images, z));
+            FloatTensor image = run.resampling().of(generated.image(images, z), size);
             for (int c = 0; c < image.dim(0); c++) {
                 float[] voxels = new float[area];
                 for (int p = 0; p < area; p++) {

@@ -25,6 +25,7 @@ import org.asyndgan.imaging.image.BodyMask;
 import org.asyndgan.imaging.image.EightBit;
 import org.asyndgan.imaging.image.IntensityWindow;
 import org.asyndgan.imaging.image.RawImage;
+import org.asyndgan.imaging.image.Resampling;
 import org.asyndgan.imaging.image.Resize;
 import org.asyndgan.imaging.volume.DicomScan;
 import org.asyndgan.imaging.volume.PercentileWindow;
@@ -370,33 +371,31 @@ public final class Scan {
         List<IntFunction<FloatTensor>> normalized = IntStream.range(0, positions.length)
                 .<IntFunction<FloatTensor>>mapToObj(c -> positions[c] < 0
                         ? _ -> size.of(height(), width(), _ -> -1)
-                        : normalized(own.get(positions[c]), run.channels().get(c), run.mapping(), size))
+                        : normalized(own.get(positions[c]), run.channels().get(c), run, size))
                 .toList();
         return z -> FloatTensor.concatRows(
                 normalized.stream().map(channel -> channel.apply(z)).toList());
     }
 
-    private IntFunction<FloatTensor> normalized(
-            Channel channel, Modality modality, IntensityMapping mapping, Resize size) {
-        if (mapping == IntensityMapping.PIECEWISE_LINEAR || !modality.hasUnit()) {
-            return z -> size.of(height(), width(), channel.normalized(z, modality, mapping));
+    private IntFunction<FloatTensor> normalized(Channel channel, Modality modality, DatasetSettings run, Resize size) {
+        if (run.resampling() == Resampling.LINEAR || !modality.hasUnit()) {
+            return z -> run.resampling().of(height(), width(), channel.normalized(z, modality, run.mapping()), size);
         }
-        IntensityCurve curve = mapping.of(modality);
+        IntensityCurve curve = run.mapping().of(modality);
         return z -> {
             IntToDoubleFunction raw = channel.slices().apply(z);
-            // Heights above the lowest value keep air exact in the resampling.
-            double lowest = curve.clipped(Double.NaN);
-            FloatTensor heights = size.of(height(), width(), p -> curve.clipped(raw.applyAsDouble(p)) - lowest);
-            return FloatTensor.generate(p -> curve.normalized(lowest + heights.at(p)), heights.shape());
+            FloatTensor units = size.of(height(), width(), p -> curve.clipped(raw.applyAsDouble(p)), run.resampling());
+            return FloatTensor.generate(p -> curve.normalized(units.at(p)), units.shape());
         };
     }
 
     /** Resamples a slice of the channel at one of the {@link #positionsOf} to [1, H, W], without any mapping or clipping. */
-    public FloatTensor inOwnUnit(int position, int z, Resize size) {
+    public FloatTensor inOwnUnit(int position, int z, Resize size, Resampling resampling) {
         return size.of(
                 height(),
                 width(),
-                List.copyOf(channels.values()).get(position).slices().apply(z));
+                List.copyOf(channels.values()).get(position).slices().apply(z),
+                resampling);
     }
 
     /** The channels of a slice on its own grid, by name, normalised as in the given {@link #suggestedChannels}. */

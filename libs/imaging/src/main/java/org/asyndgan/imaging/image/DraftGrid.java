@@ -14,7 +14,7 @@ import org.asyndgan.base.FloatTensor;
  * @param flip the orientation of the draft
  * @param side of the draft, S
  */
-public record DraftGrid(Box box, int imageSide, Dihedral flip, int side) {
+public record DraftGrid(Box box, int imageSide, Dihedral flip, int side, Resampling resampling) {
 
     private static final int TAPS = 4;
 
@@ -22,8 +22,8 @@ public record DraftGrid(Box box, int imageSide, Dihedral flip, int side) {
     private static final int MARGIN = 2;
 
     /** Returns the grid that shows a whole field of view. */
-    public static DraftGrid of(Frame frame, int side) {
-        return new DraftGrid(frame.box(), frame.rows(), Dihedral.IDENTITY, side);
+    public static DraftGrid of(Frame frame, int side, Resampling resampling) {
+        return new DraftGrid(frame.box(), frame.rows(), Dihedral.IDENTITY, side, resampling);
     }
 
     /**
@@ -44,17 +44,28 @@ public record DraftGrid(Box box, int imageSide, Dihedral flip, int side) {
             return this;
         }
         Box body = boxes.stream().reduce(Box::union).orElseThrow();
-        return new DraftGrid(
-                body.resized(withMargin(body.height()), withMargin(body.width()), box), imageSide, flip, side);
+        Box shown = body.resized(withMargin(body.height()), withMargin(body.width()), bounds());
+        return new DraftGrid(shown, imageSide, flip, side, resampling);
+    }
+
+    /** The padding around a body is air, so it can fill a draft that is larger than the field of view. */
+    private Box bounds() {
+        return resampling == Resampling.LINEAR
+                ? box
+                : box.resized(
+                        Math.max(side, box.height()), Math.max(side, box.width()), new Box(0, 0, imageSide, imageSide));
     }
 
     private int withMargin(int length) {
+        if (resampling == Resampling.CUBIC && length <= side) {
+            return side;
+        }
         return Math.max(side, length * side / (side - 2 * MARGIN));
     }
 
     /** Returns the same grid for a draft in another orientation. */
     public DraftGrid flipped(Dihedral orientation) {
-        return new DraftGrid(box, imageSide, orientation, side);
+        return new DraftGrid(box, imageSide, orientation, side, resampling);
     }
 
     /** The mean side of a pixel of the draft, in pixels of the image. */
@@ -64,7 +75,7 @@ public record DraftGrid(Box box, int imageSide, Dihedral flip, int side) {
 
     /** Returns the draft [C, S, S] of a padded image. */
     public FloatTensor of(FloatTensor image) {
-        return flip.of(new Resize(side, side).of(box.of(image)));
+        return flip.of(resampling.of(box.of(image), new Resize(side, side)));
     }
 
     /** Returns the draft's mask, in which small objects are kept. */

@@ -22,7 +22,7 @@ import org.asyndgan.base.LazyList;
 /**
  * Resamples images and labels.
  *
- * <p>Images are downsampled by area averaging and upsampled bilinearly. Labels are upsampled by nearest neighbour. A
+ * <p>Unless a {@link Resampling} is given, images are downsampled by area averaging and upsampled bilinearly. Labels are upsampled by nearest neighbour. A
  * downsampled label pixel takes the largest foreground class if at least half of its area is foreground. An object that
  * would vanish keeps the one pixel that it covers most, if its area is at least a quarter of a pixel or its class
  * would vanish with it. This preserves
@@ -129,12 +129,16 @@ public record Resize(int height, int width) {
      * @param image [C, H, W]; the result is [C, height, width]
      */
     public FloatTensor of(FloatTensor image) {
+        return of(image, Resampling.LINEAR);
+    }
+
+    FloatTensor of(FloatTensor image, Resampling resampling) {
         if (image.dim(1) == height && image.dim(2) == width) {
             return image;
         }
         int plane = image.dim(1) * image.dim(2);
         return FloatTensor.concatRows(IntStream.range(0, image.dim(0))
-                .mapToObj(c -> of(image.dim(1), image.dim(2), p -> image.at(c * plane + p)))
+                .mapToObj(c -> of(image.dim(1), image.dim(2), p -> image.at(c * plane + p), resampling))
                 .toList());
     }
 
@@ -145,11 +149,16 @@ public record Resize(int height, int width) {
      * @return [1, height, width]
      */
     public FloatTensor of(int oldHeight, int oldWidth, IntToDoubleFunction pixels) {
+        return of(oldHeight, oldWidth, pixels, Resampling.LINEAR);
+    }
+
+    /** Like {@link #of(int, int, IntToDoubleFunction)}. A cubic result can overshoot the range of the pixels. */
+    public FloatTensor of(int oldHeight, int oldWidth, IntToDoubleFunction pixels, Resampling resampling) {
         if (oldHeight == height && oldWidth == width) {
             return FloatTensor.generate(p -> (float) pixels.applyAsDouble(p), 1, height, width);
         }
-        Axis rows = Axis.between(oldHeight, height);
-        Axis columns = Axis.between(oldWidth, width);
+        Axis rows = Axis.between(oldHeight, height, resampling);
+        Axis columns = Axis.between(oldWidth, width, resampling);
         float[] row = new float[oldWidth];
         float[] narrow = new float[oldHeight * width];
         for (int y = 0; y < oldHeight; y++) {
@@ -320,85 +329,5 @@ public record Resize(int height, int width) {
     /** The pixel that an object covers most; the first of equals. */
     private static int mostCovered(Map<Integer, Integer> cover) {
         return Collections.max(new TreeSet<>(cover.keySet()), Comparator.comparing(cover::get));
-    }
-
-    /** The resampling weights along one axis, with the first source pixel of each output pixel. */
-    private static final class Axis {
-
-        private final int[] first;
-        private final float[][] weights;
-
-        private Axis(int length) {
-            first = new int[length];
-            weights = new float[length][];
-        }
-
-        /** Creates weights that use area averaging for downsampling and linear interpolation for upsampling. */
-        static Axis between(int from, int to) {
-            return to <= from ? areas(from, to) : bilinear(from, to);
-        }
-
-        /** Creates weights that use area averaging for downsampling and nearest neighbour for upsampling. */
-        static Axis shares(int from, int to) {
-            return to <= from ? areas(from, to) : nearest(from, to);
-        }
-
-        private static Axis areas(int from, int to) {
-            Axis axis = new Axis(to);
-            double scale = (double) from / to;
-            for (int i = 0; i < to; i++) {
-                double start = i * scale;
-                double end = Math.min(from, (i + 1) * scale);
-                int first = (int) start;
-                int last = Math.min(from, (int) Math.ceil(end - 1e-9));
-                axis.first[i] = first;
-                axis.weights[i] = new float[last - first];
-                for (int s = first; s < last; s++) {
-                    axis.weights[i][s - first] = (float) ((Math.min(end, s + 1) - Math.max(start, s)) / scale);
-                }
-            }
-            return axis;
-        }
-
-        private static Axis bilinear(int from, int to) {
-            Axis axis = new Axis(to);
-            for (int i = 0; i < to; i++) {
-                double centre = (i + 0.5) * from / to - 0.5;
-                double inside = Math.clamp(centre, 0, from - 1);
-                int first = (int) inside;
-                float second = (float) (inside - first);
-                axis.first[i] = first;
-                axis.weights[i] = second == 0 ? new float[] {1} : new float[] {1 - second, second};
-            }
-            return axis;
-        }
-
-        private static Axis nearest(int from, int to) {
-            Axis axis = new Axis(to);
-            for (int i = 0; i < to; i++) {
-                axis.first[i] = (int) ((i + 0.5) * from / to);
-                axis.weights[i] = new float[] {1};
-            }
-            return axis;
-        }
-
-        float mean(float[] row, int x) {
-            float[] w = weights[x];
-            float sum = 0;
-            for (int i = 0; i < w.length; i++) {
-                sum += w[i] * row[first[x] + i];
-            }
-            return sum;
-        }
-
-        void meanOfRows(float[] source, int y, int width, float[] target, int at) {
-            float[] w = weights[y];
-            for (int i = 0; i < w.length; i++) {
-                int row = (first[y] + i) * width;
-                for (int x = 0; x < width; x++) {
-                    target[at + x] += w[i] * source[row + x];
-                }
-            }
-        }
     }
 }

@@ -97,7 +97,7 @@ public record ClassIntensities(List<Case> cases) {
             for (int c = 0; c < positions.length; c++) {
                 if (positions[c] >= 0) {
                     IntToDoubleFunction values = settings.channels().get(c).hasUnit()
-                            ? scan.inOwnUnit(positions[c], z, size)::at
+                            ? scan.inOwnUnit(positions[c], z, size, settings.resampling())::at
                             : scales.get(c).of(image, c);
                     pixels.add(c, labels.size(), p -> isHost.test(labels.at(p)) ? 0 : labels.at(p), values);
                 }

@@ -14,6 +14,7 @@ import org.asyndgan.imaging.image.BodyCoverage;
 import org.asyndgan.imaging.image.ConnectedComponents;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.image.OutlineDetail;
+import org.asyndgan.imaging.image.Resampling;
 import org.asyndgan.imaging.volume.Plane;
 import org.asyndgan.imaging.volume.Slices;
 import org.junit.jupiter.api.Tag;
@@ -196,7 +197,8 @@ class BurnedInTextTest {
                 true,
                 OutlineDetail.EXACT,
                 true,
-                IntensityMapping.PIECEWISE_LINEAR);
+                IntensityMapping.PIECEWISE_LINEAR,
+                Resampling.LINEAR);
         SiteDataset data = SiteDataset.load(SiteFolder.open(site), new ClassTable(List.of(0, 1)), settings);
         coverage = data.bodyCoverage();
         return IntStream.range(0, data.trainSize())

@@ -12,6 +12,7 @@ import java.util.Map;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.imaging.image.EightBit;
 import org.asyndgan.imaging.image.OutlineDetail;
+import org.asyndgan.imaging.image.Resampling;
 import org.asyndgan.imaging.image.Resize;
 import org.asyndgan.imaging.volume.Plane;
 import org.asyndgan.imaging.volume.Slices;
@@ -68,10 +69,8 @@ class IntensityMappingTest {
         FloatTensor image = normalized(file, List.of("CT"), SMOOTH, new Resize(8, 8));
 
         IntensityCurve curve = SMOOTH.of(Modality.parse("CT"));
-        assertThat(FloatTensor.generate(p -> curve.exported(image.at(p)), image.shape())
-                        .toArray())
-                .containsOnly(-1000, 500);
-        assertThat(image.toArray()).contains(-1);
+        assertThat(curve.exported(image.at(6 * 8 + 4))).isEqualTo(500);
+        assertThat(curve.exported(image.at(4))).isEqualTo(-1000);
     }
 
     @Test
@@ -97,7 +96,8 @@ class IntensityMappingTest {
                 false,
                 OutlineDetail.COARSE,
                 false,
-                mapping);
+                mapping,
+                Resampling.CUBIC);
         ScanFiles files =
                 ScanFiles.group(List.of(file), _ -> true, Map.of()).firstEntry().getValue();
         return Scan.read(files, Plane.NONE).normalized(settings, size).apply(0);

@@ -22,6 +22,7 @@ import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.imaging.image.OutlineDetail;
+import org.asyndgan.imaging.image.Resampling;
 import org.asyndgan.imaging.inspect.DataProfile;
 import org.asyndgan.imaging.inspect.DatasetSummary;
 import org.asyndgan.imaging.inspect.Inspection;
@@ -328,7 +329,8 @@ class VolumeSiteTest {
                 true,
                 OutlineDetail.EXACT,
                 true,
-                IntensityMapping.PIECEWISE_LINEAR));
+                IntensityMapping.PIECEWISE_LINEAR,
+                Resampling.LINEAR));
 
         assertThat(data.sample(1, 0).labels().histogram()).containsExactly(AREA - 144, 140, 4);
         assertThat(data.withoutBody().sample(1, 0).labels().histogram()).containsExactly(AREA - 4, 0, 4);

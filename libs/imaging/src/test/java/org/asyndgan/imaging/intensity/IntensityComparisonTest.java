@@ -21,6 +21,7 @@ import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.image.OutlineDetail;
+import org.asyndgan.imaging.image.Resampling;
 import org.asyndgan.imaging.intensity.ClassIntensities.Summary;
 import org.asyndgan.imaging.intensity.SyntheticMedians.Median;
 import org.asyndgan.imaging.volume.Plane;
@@ -175,6 +176,7 @@ class IntensityComparisonTest {
                 false,
                 OutlineDetail.COARSE,
                 false,
-                mapping);
+                mapping,
+                Resampling.LINEAR);
     }
 }
