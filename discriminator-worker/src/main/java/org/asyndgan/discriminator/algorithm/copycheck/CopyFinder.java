@@ -1,5 +1,6 @@
 package org.asyndgan.discriminator.algorithm.copycheck;
 
+import java.util.function.ToDoubleFunction;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -190,32 +191,26 @@ public final class CopyFinder {
         }
 
         /** The correlation from which the image counts during a run: as a copy if it is whole, and otherwise as a match. */
-        double threshold() {
+        double threshold(Match match) {
             if (isAverage) {
                 return MAX_THRESHOLD;
             }
-            return countsAsWhole() ? calibration().pauseThreshold() : Calibration.MATCH;
+            return countsAsWhole() ? calibration().pauseThreshold(match.content()) : Calibration.MATCH;
         }
 
         Optional<CopyAlarm> wholeCopy() {
-            return copyFrom(calibration().copyThreshold());
+            return copyFrom(_ -> calibration().copyThreshold());
         }
 
         Optional<CopyAlarm> datasetCopy() {
+            return copyFrom(match -> calibration().datasetThreshold(match.content()));
+        }
+
+        Optional<CopyAlarm> copyFrom(ToDoubleFunction<Match> threshold) {
             return matches.stream()
-                    .filter(match -> match.correlation() >= datasetThreshold(match))
+                    .filter(match -> match.correlation() >= threshold.applyAsDouble(match))
                     .max(Comparator.comparingDouble(Match::correlation))
-                    .map(match -> alarm(Kind.COPY, match, datasetThreshold(match)));
-        }
-
-        private double datasetThreshold(Match match) {
-            return calibration().datasetThreshold(match.content());
-        }
-
-        Optional<CopyAlarm> copyFrom(double threshold) {
-            return closest().correlation() >= threshold
-                    ? Optional.of(alarm(Kind.COPY, closest(), threshold))
-                    : Optional.empty();
+                    .map(match -> alarm(Kind.COPY, match, threshold.applyAsDouble(match)));
         }
 
         CopyAlarm alarm(Kind kind, Match match, double threshold) {

@@ -306,6 +306,16 @@ class CopyCheckTest {
         assertThat(search.findCopy(endSlice(0)).map(CopyAlarm::image)).hasValue(0);
     }
 
+    /** A denoiser's answer reached 0.82 with a slice of a head that shows nothing but three organs. */
+    @Test
+    void aNearlyEmptyImagePausesARunOnlyAtAHigherCorrelation() {
+        var calibration = new Calibration(0.65, 0.5, 0.1);
+
+        assertThat(calibration.pauseThreshold(350)).isBetween(0.85, 0.87);
+        assertThat(calibration.pauseThreshold(170)).isEqualTo(0.9);
+        assertThat(calibration.pauseThreshold(500)).isEqualTo(0.8);
+    }
+
     /** These are the closest chance matches of a default run on 44 full-size brains. */
     @Test
     void theThresholdOfADataSetExceedsWhatEndSlicesOfBrainsReachByChance() {
