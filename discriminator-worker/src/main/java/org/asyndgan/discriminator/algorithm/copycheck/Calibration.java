@@ -56,7 +56,7 @@ record Calibration(double copyThreshold, double resemblanceThreshold, double mat
      * Some of those match a nearly empty real image by chance, as in a {@linkplain #datasetThreshold data set}.
      */
     double pauseThreshold(int content) {
-        return Math.clamp(datasetThreshold(content), MATCH, CopyFinder.MAX_THRESHOLD);
+        return Math.max(MATCH, datasetThreshold(content));
     }
 
     /**

@@ -27,7 +27,7 @@ import org.asyndgan.protocol.RunSettings;
 /** A site's real images at one size, with what unrelated patients reach at that size. Immutable. */
 public final class CopyFinder {
 
-    /** The correlation from which a whole image is a copy, whatever any calibration finds. Only a nearly empty image of a data set needs more. */
+    /** The correlation from which a whole image is a copy, whatever any calibration finds. Only a nearly empty image needs more. */
     public static final double MAX_THRESHOLD = 0.9;
 
     private static final int MAX_CALIBRATION_IMAGES = 256;
@@ -193,7 +193,7 @@ public final class CopyFinder {
         /** The correlation from which the image counts during a run: as a copy if it is whole, and otherwise as a match. */
         double threshold(Match match) {
             if (isAverage) {
-                return MAX_THRESHOLD;
+                return Math.max(MAX_THRESHOLD, calibration().pauseThreshold(match.content()));
             }
             return countsAsWhole() ? calibration().pauseThreshold(match.content()) : Calibration.MATCH;
         }

@@ -306,13 +306,13 @@ class CopyCheckTest {
         assertThat(search.findCopy(endSlice(0)).map(CopyAlarm::image)).hasValue(0);
     }
 
-    /** A denoiser's answer reached 0.82 with a slice of a head that shows nothing but three organs. */
+    /** Denoisers' answers reached 0.82 and 0.94 with slices of heads that show nothing but a few organs. */
     @Test
     void aNearlyEmptyImagePausesARunOnlyAtAHigherCorrelation() {
         var calibration = new Calibration(0.65, 0.5, 0.1);
 
         assertThat(calibration.pauseThreshold(350)).isBetween(0.85, 0.87);
-        assertThat(calibration.pauseThreshold(170)).isEqualTo(0.9);
+        assertThat(calibration.pauseThreshold(171)).isBetween(0.945, 0.955);
         assertThat(calibration.pauseThreshold(500)).isEqualTo(0.8);
     }
 
