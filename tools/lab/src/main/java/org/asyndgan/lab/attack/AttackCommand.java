@@ -40,6 +40,7 @@ import picocli.CommandLine.Option;
             "  copies     counts the copy check's false alarms and missed copies",
             "  guard      attacks denoisers without the guard, and of video frames without patient ids",
             "  weights    attacks the U-Net's weights that a site sends",
+            "  medians    counts the intensity check's false alarms and missed shifts",
             "These need a finished run:",
             "  denoiser   infers membership and reconstructs images from a site's denoiser",
             "  gradients  reconstructs images from a site's discriminator",
@@ -139,6 +140,7 @@ public final class AttackCommand implements Callable<Integer> {
             case GUARD -> List.of(DenoiserTrial.table(subject.run, subject.images(site), screen));
             case WEIGHTS ->
                 List.of(Attack.table(WeightAttacks.of(subject.run, site).membership()));
+            case MEDIANS -> List.of(IntensityTrial.table(subject.run, site));
             case DENOISER -> subject.finished.orElseThrow().attackDenoiser(site);
             case GRADIENTS -> subject.finished.orElseThrow().attackGradients(site, images);
             case ROUNDS ->
@@ -169,6 +171,7 @@ public final class AttackCommand implements Callable<Integer> {
         COPIES("a run with a draft and at least two sites"),
         GUARD("a run with a draft"),
         WEIGHTS("a run with rounds"),
+        MEDIANS("any run"),
         DENOISER("a finished --run"),
         GRADIENTS("a finished --run"),
         ROUNDS("a finished --run with rounds");
@@ -205,6 +208,7 @@ public final class AttackCommand implements Callable<Integer> {
                 case COPIES -> run.draftSteps() > 0 && sites.size() > 1;
                 case GUARD -> run.draftSteps() > 0;
                 case WEIGHTS -> run.hasRounds();
+                case MEDIANS -> true;
                 case DENOISER, GRADIENTS -> finished.isPresent();
                 case ROUNDS -> finished.isPresent() && run.hasRounds();
             };

@@ -77,6 +77,13 @@ class AttackCommandIT {
         assertThat(copiesAt("b")).containsPattern("refiner .*\\) 100 ").containsPattern("data set \\d+ [1-9]");
     }
 
+    @Test
+    void countsFalseAndFoundMismatchesOfIntensities() {
+        String table = Lab.run(0, "attack", "--on=medians", "--data=../../samples/nuclei/tissue");
+
+        assertThat(table.replaceAll("[| ]+", " ")).containsPattern(" 20 20 0.0 % .* 100.0 % \n");
+    }
+
     private String copiesAt(String site) {
         return Lab.run(
                         0,
