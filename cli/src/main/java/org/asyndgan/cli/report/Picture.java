@@ -3,25 +3,25 @@ package org.asyndgan.cli.report;
 import java.util.Base64;
 import java.util.List;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.asyndgan.base.FloatTensor;
-import org.asyndgan.imaging.dataset.Modality;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.runtime.page.ClassColours;
 import org.asyndgan.runtime.page.Drawing;
 
-/** Embeds the PNG files that {@link Drawing} renders in HTML {@code img} elements, one per channel unless RGB. */
+/** Embeds the PNG files that {@link Drawing} renders in HTML {@code img} elements, one per {@link ChannelView} unless RGB. */
 public final class Picture {
 
     private Picture() {}
 
-    public static String of(FloatTensor image, boolean isRgb, String altText) {
-        int tiles = Drawing.tiles(image.dim(0), isRgb);
-        return IntStream.range(0, tiles)
-                .mapToObj(tile -> tiles == 1 ? image : image.rows(tile, tile + 1))
-                .map(tile -> element(Drawing.image(tile, isRgb), altText))
+    /** Renders an image of a run, [C, H, W] in [-1, 1]. */
+    public static String of(FloatTensor image, RunSettings run, String altText) {
+        if (run.isRgb()) {
+            return element(Drawing.image(image, /* isRgb= */ true), altText);
+        }
+        return ChannelView.allOf(run).stream()
+                .map(view -> element(Drawing.image(view.of(image), /* isRgb= */ false), altText))
                 .collect(Collectors.joining());
     }
 
@@ -39,7 +39,7 @@ public final class Picture {
     }
 
     private static String figure(TrainingSample sample, String kind, RunSettings run) {
-        return Html.figure(kind, of(sample.image(), run.isRgb(), kind) + of(sample.labels(), run));
+        return Html.figure(kind, of(sample.image(), run, kind) + of(sample.labels(), run));
     }
 
     /** Names the colours of the masks, and the channels if an image has several pictures. */
@@ -48,11 +48,12 @@ public final class Picture {
                 .map(entry -> "<li><span style=\"background:" + entry.colour() + "\"></span>"
                         + Html.escaped(entry.name()) + "</li>")
                 .collect(Collectors.joining("", "<ul class=\"legend\"><li>Masks:</li>", "</ul>"));
-        String channels = String.join(", ", Modality.names(run.image().modalities()));
+        List<String> views =
+                ChannelView.allOf(run).stream().map(ChannelView::name).toList();
         return colours
-                + (Drawing.tiles(run.channels(), run.isRgb()) == 1
+                + (run.isRgb() || views.size() == 1
                         ? ""
-                        : Html.note("Channels, from top to bottom: " + channels + "."));
+                        : Html.note("From top to bottom: " + String.join(", ", views) + "."));
     }
 
     static String element(byte[] png, String altText) {

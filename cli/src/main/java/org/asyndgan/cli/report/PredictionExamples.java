@@ -67,9 +67,8 @@ public final class PredictionExamples {
             chosen(score, sites).forEach((patient, rank) -> figures.add(examples.figure(rank, patient)));
             return Html.note("These are the masks of " + HospitalAnswer.nameOf(score.trainedOn())
                             + ". The true outlines are yellow, the predicted ones blue, and they are green where both agree. Each patient is shown by the slice or picture with the largest label"
-                            + (run.channels() > 1 && !run.isRgb()
-                                    ? ", in the channel "
-                                            + run.image().modalities().get(0).name()
+                            + (ChannelView.allOf(run).size() > 1 && !run.isRgb()
+                                    ? ", in the channel " + view(run).name()
                                     : "")
                             + ".")
                     + "<div class=\"predictions\">" + String.join("\n", figures) + "</div>";
@@ -121,14 +120,19 @@ public final class PredictionExamples {
                 .orElseThrow();
         Resize size = DatasetSettings.resized(SIDE, Modality.GREY)
                 .scaled(scan.height(), scan.width(), scan.spacing()[1], scan.spacing()[2]);
+        FloatTensor image = scan.normalized(run.dataset(), size).apply(z);
         byte[] png = outlined(
-                scan.normalized(run.dataset(), size).apply(z),
+                run.isRgb() ? image : view(run).of(image),
                 size.of(truth.slice(z, scan.height())),
                 size.of(segmenter.slicesOf(scan, part -> {}).get(z)));
         return Html.figure(
                 rank + ": Dice " + TextTable.decimal(patient.score().dice(), 2) + ", "
                         + patient.site().name() + ", " + shown.file().name(),
                 Picture.element(png, "prediction"));
+    }
+
+    private static ChannelView view(RunSettings run) {
+        return ChannelView.allOf(run).getFirst();
     }
 
     private byte[] outlined(FloatTensor image, LabelMap truth, LabelMap predicted) {

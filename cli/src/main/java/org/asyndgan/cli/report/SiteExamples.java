@@ -130,6 +130,6 @@ public final class SiteExamples {
     }
 
     private static String figure(String caption, TrainingSample sample, RunSettings run) {
-        return Html.figure(caption, Picture.of(sample.image(), run.isRgb(), caption));
+        return Html.figure(caption, Picture.of(sample.image(), run, caption));
     }
 }

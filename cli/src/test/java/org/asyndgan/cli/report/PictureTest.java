@@ -5,10 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Map;
 import org.asyndgan.base.FloatTensor;
+import org.asyndgan.imaging.dataset.IntensityMapping;
+import org.asyndgan.imaging.dataset.Modality;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.protocol.RunSettings;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class PictureTest {
 
@@ -16,12 +20,33 @@ class PictureTest {
 
     @Test
     void embedsEachChannelAsAPictureOfItsOwn() {
-        assertThat(Picture.of(image, false, "real")).isEqualTo(grey(-1) + grey(0) + grey(1));
+        assertThat(Picture.of(image, runWith("T1", "T2", "FLAIR"), "real")).isEqualTo(grey(-1) + grey(0) + grey(1));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void showsCtInASoftTissueAndABoneWindow(IntensityMapping mapping) {
+        RunSettings run = runWith("CT").with("image.mapping", mapping.name());
+        float mandible = mapping.of(Modality.parse("CT")).normalized(850);
+
+        assertThat(Picture.of(FloatTensor.of(new float[] {mandible}, 1, 1, 1), run, "real"))
+                .isEqualTo(grey(1) + grey(0.5f));
+    }
+
+    @Test
+    void showsAnotherCtWindowOfTheRunFirst() {
+        assertThat(ChannelView.allOf(runWith("CT:-1350..150", "PET:0..5")))
+                .extracting(ChannelView::name)
+                .containsExactly(
+                        "CT in the run's window (-1350 to 150 HU)",
+                        "CT in a soft-tissue window (-160 to 240 HU)",
+                        "CT in a bone window (-500 to 1300 HU)",
+                        "PET");
     }
 
     @Test
     void embedsAnRgbImageAsOnePicture() {
-        assertThat(Picture.of(image, true, "real")).containsOnlyOnce("<img");
+        assertThat(Picture.of(image, runWith("R", "G", "B"), "real")).containsOnlyOnce("<img");
     }
 
     @Test
@@ -49,6 +74,10 @@ class PictureTest {
     }
 
     private static String grey(float value) {
-        return Picture.of(FloatTensor.of(new float[] {value}, 1, 1, 1), false, "real");
+        return Picture.of(FloatTensor.of(new float[] {value}, 1, 1, 1), runWith("grey"), "real");
+    }
+
+    private static RunSettings runWith(String... channels) {
+        return RunSettings.DEFAULT.with("image.channels", List.of(channels));
     }
 }
