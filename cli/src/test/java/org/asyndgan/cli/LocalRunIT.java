@@ -140,6 +140,19 @@ class LocalRunIT {
     }
 
     @Test
+    void eachSiteComparesTheIntensitiesOfItsOwnStyleAndOnlyTheReportHasTheValues() throws IOException {
+        for (String site : List.of("mercy", "north")) {
+            assertThat(report().at("/rounds/intensities/" + site).asText()).isEqualTo("MISMATCH");
+            assertThat(first.log("site-" + site)).content().contains("POOR for this site", "255 in the real ones");
+            assertThat(first.report()).content().contains("<td>" + site + "</td><td>255</td><td>grey</td><td>255</td>");
+        }
+        assertThat(SyntheticFolder.of(first.path()).path().resolve("README.md"))
+                .content()
+                .contains("is POOR", "At sites mercy, north, the intensities")
+                .doesNotContain("in the real ones");
+    }
+
+    @Test
     void theReportShowsRealImagesDraftsAndFinishedImagesOfEverySite() throws IOException {
         String[] sections = Files.readString(first.report()).split("<h3>Cases for site ", -1);
 

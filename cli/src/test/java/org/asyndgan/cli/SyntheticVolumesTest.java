@@ -414,7 +414,7 @@ class SyntheticVolumesTest {
         Files.writeString(
                 Files.createDirectories(local.stateOf(SegmentationTrainer.NAME))
                         .resolve(SegmentationTrainer.ROUNDS_FILE),
-                StateJson.write(new RoundResult(scores, Map.of(), Map.of("mercy", 0), 0, false, List.of())));
+                StateJson.write(new RoundResult(scores, Map.of(), Map.of(), Map.of("mercy", 0), 0, false, List.of())));
 
         assertThat(printedByGenerate(local.path(), "poor"))
                 .contains("is POOR: ")

@@ -59,7 +59,8 @@ class TrainDefaultsIT {
                 .isLessThan(Files.getLastModifiedTime(run.stateOf("segmenter").resolve("network.safetensors")));
         assertThat(dataset.resolve("README.md")).content().doesNotContain("Not evaluated");
         assertThat(String.join("\n", lines))
-                .containsSubsequence("The data set is written", "Scoring the data set")
+                .containsSubsequence(
+                        "The data set is written", "Median intensities", "MISMATCH", "Scoring the data set")
                 .doesNotContain("...", "| ---");
         List<String> ending = lines.subList(lines.lastIndexOf("") + 1, lines.size());
         assertThat(ending).noneMatch(line -> line.contains("site's")).hasSizeLessThanOrEqualTo(15);
@@ -70,6 +71,6 @@ class TrainDefaultsIT {
                         "all real images",
                         dataset.toString(),
                         run.report().toString(),
-                        "nnUNetv2_train");
+                        "poor for most sites");
     }
 }

@@ -79,6 +79,9 @@ public final class DatasetCommand implements Runnable {
     }
 
     private static DatasetValidation validation(LinkSettings link, RunSettings run, SampleFile samples) {
+        if (!run.hasRounds()) {
+            return DatasetValidation.NONE;
+        }
         try (var rounds = new TrainerRoundLink(link, run)) {
             return RoundCoordinator.validationIn(
                     rounds, samples.first().origin().revision());

@@ -23,7 +23,7 @@ import org.asyndgan.unet.UNetScore;
 /**
  * The data card of a synthetic data set: contents, scores, privacy and limits of use.
  *
- * <p>It is read outside the federation, so it names no site. All text that it does not itself contain passes through
+ * <p>It is read outside the federation, so it has no real intensity, and names only the sites for which the data set is poor. All text that it does not itself contain passes through
  * {@link Markdown#text}.
  *
  * @param first any sample of the data set

@@ -20,7 +20,7 @@ import picocli.CommandLine.Spec;
         name = "site",
         description = {
             "Trains one site's discriminator on its local images, which never leave the site.",
-            "The site sends its masks, its answers to synthetic images, and Dice scores. It sends weights only with --send-weights.",
+            "The site sends its masks, its answers to synthetic images, Dice scores, and whether the synthetic intensities match its own. It sends weights only with --send-weights.",
             "It joins one run at a time, if the run meets its policy and is approved; see `asyndgan runs`.",
             "--run-file describes the run for --dry-run; otherwise the site declines runs that differ from it."
         },

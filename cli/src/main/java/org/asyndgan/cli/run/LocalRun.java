@@ -25,9 +25,11 @@ import org.asyndgan.cli.plan.LocalData;
 import org.asyndgan.cli.plan.RunFolder;
 import org.asyndgan.cli.plan.Scoring;
 import org.asyndgan.cli.progress.Screen;
+import org.asyndgan.cli.report.IntensityTable;
 import org.asyndgan.discriminator.worker.DiscriminatorWorker;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.TrainingSample;
+import org.asyndgan.imaging.intensity.IntensityVerdict;
 import org.asyndgan.kafka.link.RunCatalog;
 import org.asyndgan.kafka.link.RunTail;
 import org.asyndgan.kafka.log.LinkSettings;
@@ -35,11 +37,13 @@ import org.asyndgan.localstack.LocalStack;
 import org.asyndgan.protocol.RoundNetwork;
 import org.asyndgan.protocol.RunEvent;
 import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.protocol.SiteId;
 import org.asyndgan.runtime.StopSignal;
 import org.asyndgan.runtime.checkpoint.SnapshotFolder;
 import org.asyndgan.runtime.setting.WorkerArguments;
 import org.asyndgan.segmentation.algorithm.RoundResult;
 import org.asyndgan.segmentation.algorithm.SampleFile;
+import org.asyndgan.segmentation.algorithm.StyleMedians;
 import org.asyndgan.segmentation.evaluation.ResultFolder;
 import org.asyndgan.segmentation.worker.SegmentationTrainer;
 import org.asyndgan.unet.ModelFiles;
@@ -123,7 +127,8 @@ public final class LocalRun {
                     dataset.conclude(samples, copies);
                     screen.note("The data set is " + (dataset.hasCopies() ? "withheld in " : "written to ")
                             + RunOutcome.shown(dataset.current().path()));
-                    outcome = report(samples, trainUNets(read, samples), copies);
+                    IntensityTable intensities = compareIntensities(samples);
+                    outcome = report(samples, trainUNets(read, samples), copies, intensities);
                 }
             }
         } catch (CancellationException e) {
@@ -234,6 +239,17 @@ public final class LocalRun {
         return DatasetCopies.find(run, synthetic, List.of(), real, folder.copies(), screen);
     }
 
+    private IntensityTable compareIntensities(SampleFile samples) {
+        screen.stage("Comparing the intensities of each class in real and in synthetic images");
+        StyleMedians synthetic = StyleMedians.of(samples, run);
+        IntensityTable table = IntensityTable.of(run, data.sites(), site -> {
+            requireNotStopped();
+            return synthetic.forSite(new SiteId(site.name()));
+        });
+        table.lines().forEach(screen::note);
+        return table;
+    }
+
     /** Returns the scores, starting with that of the U-Net on the synthetic images. */
     private List<UNetScore> trainUNets(BooleanSupplier read, SampleFile samples) {
         workers.start(SEGMENTER);
@@ -299,7 +315,8 @@ public final class LocalRun {
         }
     }
 
-    private RunOutcome report(SampleFile samples, List<UNetScore> scores, DatasetCopies copies) {
+    private RunOutcome report(
+            SampleFile samples, List<UNetScore> scores, DatasetCopies copies, IntensityTable intensities) {
         screen.stage("Writing the report");
         Path trainer = folder.stateOf(SEGMENTER);
         for (String network : List.of(ModelFiles.NETWORK, ModelFiles.FINAL)) {
@@ -308,15 +325,27 @@ public final class LocalRun {
                         .write(network, file -> Files.write(file, Files.readAllBytes(trainer.resolve(network))));
             }
         }
-        RoundResult rounds = RoundResult.read(trainer.resolve(SegmentationTrainer.ROUNDS_FILE));
+        RoundResult rounds = siteResults(intensities);
         rounds.results().forEach(screen::note);
         dataset.current().addResults(samples, run, scores, rounds.validation(), Optional.of(copies.description()));
         List<String> alarms = new ArrayList<>(copies.alarms());
         sites.forEach(site -> alarms.addAll(site.modelWarnings()));
-        List<String> warnings =
-                recorder.writeReport(folder, scores, rounds, samples, alarms).alarms();
+        List<String> warnings = recorder.writeReport(folder, scores, rounds, samples, intensities, alarms)
+                .alarms();
         warnings.forEach(screen::note);
         return new RunOutcome(
                 folder, scores, warnings.size(), rounds.validation().isPoor());
+    }
+
+    /** If the sites have reported no comparison, as without rounds, this process stores its own where {@code generate} finds them. */
+    private RoundResult siteResults(IntensityTable intensities) {
+        Path trainer = folder.stateOf(SEGMENTER);
+        RoundResult reported = RoundResult.read(trainer.resolve(SegmentationTrainer.ROUNDS_FILE));
+        if (!reported.intensities().values().stream().allMatch(IntensityVerdict.UNCHECKED::equals)) {
+            return reported;
+        }
+        RoundResult completed = reported.withIntensities(intensities.verdicts());
+        new ResultFolder(trainer).write(SegmentationTrainer.ROUNDS_FILE, completed::writeTo);
+        return completed;
     }
 }

@@ -43,15 +43,18 @@ public record RunOutcome(RunFolder folder, List<UNetScore> scores, int warnings,
         lines.add("The synthetic data set is in " + shown(synthetic.path()));
         lines.add("The report, with pictures, is " + shown(folder.report()));
         lines.add("What to try next:");
+        // Without a final model, evaluate trains the synthetic U-Net itself.
+        boolean hasFinalModel =
+                scores.stream().anyMatch(score -> score.trainedOn().equals(TrainingSet.FINAL));
         lines.add(row(
                 "get a hospital's model",
-                "./asyndgan evaluate --synthetic " + shown(synthetic.path()) + " --weights " + shown(folder.path())
-                        + " \\"));
+                "./asyndgan evaluate --synthetic " + shown(synthetic.path())
+                        + (hasFinalModel ? " --weights " + shown(folder.path()) : "") + " \\"));
         lines.add(
                 row("", "  --data " + (isDemo ? "samples/nuclei/tissue" : "SITE" + labelMap()) + " --out evaluation"));
         lines.add(row("segment with it", "./asyndgan segment --weights evaluation --predict DIR --out masks"));
         if (isPoor) {
-            lines.add("The sites have found the data set poor, so do not train another network on it alone.");
+            lines.add("The data set is poor for most sites, so do not train another network on it alone.");
         } else if (isDemo) {
             lines.add(row("train on your images", "./asyndgan train --data DIR --run first (docs/tutorial.md)"));
         } else {

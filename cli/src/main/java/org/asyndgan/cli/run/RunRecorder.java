@@ -8,6 +8,7 @@ import org.asyndgan.cli.plan.RunFolder;
 import org.asyndgan.cli.progress.Screen;
 import org.asyndgan.cli.progress.TrainingWatch;
 import org.asyndgan.cli.report.Html;
+import org.asyndgan.cli.report.IntensityTable;
 import org.asyndgan.cli.report.RunReport;
 import org.asyndgan.cli.report.SiteExamples;
 import org.asyndgan.protocol.RunEvent;
@@ -83,14 +84,20 @@ final class RunRecorder {
     }
 
     RunReport writeReport(
-            RunFolder folder, List<UNetScore> scores, RoundResult rounds, SampleFile samples, List<String> siteAlarms) {
+            RunFolder folder,
+            List<UNetScore> scores,
+            RoundResult rounds,
+            SampleFile samples,
+            IntensityTable intensities,
+            List<String> siteAlarms) {
         RunReport report = RunReport.of(run, folder.local().values(), start, scores)
                 .withAlarms(watch.datasetWarnings())
                 .withAlarms(samples.first().origin().styleWarnings(run))
+                .withAlarms(intensities.alarms())
                 .with(rounds)
                 .withAlarms(samples.first().origin().alarms())
                 .withAlarms(siteAlarms);
-        String pictures = SiteExamples.html(folder, data);
+        String pictures = intensities.html() + SiteExamples.html(folder, data);
         String copyCheck = Html.note("In the copy check, a site looks for its real images among the synthetic ones"
                 + " that it receives during training. "
                 + samples.first().origin().copyCheck());

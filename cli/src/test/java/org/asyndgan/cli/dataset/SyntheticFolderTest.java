@@ -120,8 +120,8 @@ class SyntheticFolderTest {
         assertThat(last.plane()).isEqualTo(Plane.CORONAL);
         assertThat(List.of(last.rowSpacing(), last.columnSpacing(), last.sliceSpacing()))
                 .containsExactly(2.5, 2.5, 10.0);
-        // Level 128 is 1/255 above the window's centre of 40 HU, and 0.75 corresponds to 200 HU.
-        assertThat(last.channels().get(0)[0]).startsWith(-1000, 41, 3000);
+        // Level 128 is 0.0885 above the window's centre of 40 HU, where 0.0024 corresponds to about 1 HU.
+        assertThat(last.channels().get(0)[0]).startsWith(-1000, 77, 3000);
         assertThat(last.channels().get(1)[0]).containsOnly(1000);
         assertThat(last.labels(folder.path().resolve("labelsTr/" + name + ".nii.gz"), Map.of())
                         .at(1))
@@ -290,8 +290,8 @@ class SyntheticFolderTest {
         var summary = new MaskComparison.Summary(1, 1, 10, 2);
         var masks = new MaskComparison(List.of(new MaskComparison.Row(1, summary, summary, false, 1)), false);
         var origin = new SampleOrigin(7, ORIGIN.shares(), 0, 0, List.of(), 0, masks, /* denoisers= */ 1, List.of(1));
-        var validation =
-                new DatasetValidation(Collections.nCopies(2, new SiteScore(0.8, 0.8, false, List.of(name))), 2);
+        var score = new SiteScore(0.8, 0.8, false, List.of(name));
+        var validation = new DatasetValidation(Map.of("a", score, "b", score), Map.of(), 2);
 
         String card = new DataCard(
                         run,

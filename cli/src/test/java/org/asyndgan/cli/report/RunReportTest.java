@@ -70,7 +70,7 @@ class RunReportTest {
     @Test
     void warnsAgainstTrainingOnAPoorDataSet() throws IOException {
         var low = new SiteScore(0.3, 0.8, false, List.of());
-        var poor = new RoundResult(Map.of("mercy", low), Map.of(), Map.of("mercy", 0), 0, false, List.of());
+        var poor = new RoundResult(Map.of("mercy", low), Map.of(), Map.of(), Map.of("mercy", 0), 0, false, List.of());
 
         assertThat(write(Reports.of(OURS))).content().doesNotContain("Do not train");
         assertThat(write(Reports.of(OURS).with(poor)))

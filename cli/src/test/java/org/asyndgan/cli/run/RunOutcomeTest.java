@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.ToDoubleFunction;
+import org.asyndgan.cli.dataset.TestSamples;
 import org.asyndgan.cli.plan.LocalSettings;
 import org.asyndgan.cli.plan.RunFolder;
 import org.asyndgan.cli.plan.Scoring;
@@ -61,6 +62,26 @@ class RunOutcomeTest {
         var outcome = new RunOutcome(DEMO, List.of(uNet(TrainingSet.ASYNDGAN, site -> 0.8)), 0, /* isPoor= */ false);
 
         assertThat(String.join("\n", outcome.lines(/* isDemo= */ true))).doesNotContain("real images", "warning");
+    }
+
+    @Test
+    void advisesToEvaluateWithWeightsOnlyIfThereIsAFinalModel() {
+        UNetScore synthetic = uNet(TrainingSet.ASYNDGAN, _ -> 0.8);
+        var without = new RunOutcome(DEMO, List.of(synthetic), 0, /* isPoor= */ false);
+        var with = new RunOutcome(DEMO, List.of(synthetic, uNet(TrainingSet.FINAL, _ -> 0.8)), 0, /* isPoor= */ false);
+
+        assertThat(without.lines(/* isDemo= */ true)).anyMatch(line -> line.endsWith("runs/demo/synthetic \\"));
+        assertThat(with.lines(/* isDemo= */ true)).anyMatch(line -> line.endsWith("--weights runs/demo \\"));
+    }
+
+    @Test
+    void advisesNnUNetForADataSetThatIsNotPoor(@TempDir Path folder) {
+        var run = new RunFolder(folder);
+        run.keep(RunSettings.DEFAULT, new LocalSettings("data", List.of(), Scoring.SYNTHETIC_ONLY, Map.of()));
+        TestSamples.export(folder, TestSamples.PICTURES, 1);
+        var outcome = new RunOutcome(run, List.of(uNet(TrainingSet.ASYNDGAN, _ -> 0.8)), 0, /* isPoor= */ false);
+
+        assertThat(outcome.lines(/* isDemo= */ false).getLast()).contains("nnUNetv2_train");
     }
 
     @Test

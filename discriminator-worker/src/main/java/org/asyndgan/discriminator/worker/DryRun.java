@@ -323,7 +323,10 @@ final class DryRun {
         }
         String scores =
                 "Once the data set is published, it would train a U-Net on its own images, and get the final model. It would send the mean DICE SCORES of its own U-Net and of two from the centre, each over at least "
-                        + PatientMinimum.COUNT + " patients. Its test patients are among them.\n";
+                        + PatientMinimum.COUNT + " patients. Its test patients are among them.\n"
+                        + "It would also say, once and with YES OR NO, whether the synthetic intensities of any class differ clearly from those of at least "
+                        + PatientMinimum.COUNT
+                        + " of its patients. It would send neither the class nor a value. If the data set is poor for this site, its data card names the site.\n";
         if (!properties.sendWeights()) {
             return scores + "It would send no weights. With --send-weights it would also fine-tune the model.";
         }

@@ -50,7 +50,12 @@ record ReplyLedger(AuditLog log, RunSettings run, String sha256, Runnable consen
                         + Float.BYTES * update.weights().size() + " bytes, from " + update.patients() + " patients")
                 .or(() -> reply.score().map(SiteScore::toString))
                 .orElse("neither scores nor weights");
-        log.append(AuditEntry.ofWorker(run, AuditEvent.REPLIED, content)
+        String intensities = switch (reply.intensities()) {
+            case UNCHECKED -> "";
+            case MATCH -> "; that the synthetic intensities show no clear mismatch";
+            case MISMATCH -> "; that the synthetic intensities show a clear mismatch";
+        };
+        log.append(AuditEntry.ofWorker(run, AuditEvent.REPLIED, content + intensities)
                 .withDetails(Map.of(
                         ROUND, Integer.toString(reply.round()),
                         SCORES, Integer.toString(scores() + (reply.score().isPresent() ? 1 : 0)),

@@ -2,6 +2,7 @@ package org.asyndgan.discriminator.worker;
 
 import java.util.List;
 import java.util.function.Consumer;
+import org.asyndgan.base.LazyList;
 import org.asyndgan.discriminator.algorithm.round.SiteModels;
 import org.asyndgan.discriminator.page.SiteView;
 import org.asyndgan.runtime.telemetry.EventType;
@@ -13,6 +14,7 @@ final class RoundReporter implements RoundTask.Observer {
     private static final EventType ROUNDS = EventType.info("rounds").health("{activity}", "the final model");
     private static final EventType MODEL = EventType.info("model").health("has the final model", "another run");
     private static final EventType WORSE_MODEL = EventType.warn("worseModel");
+    private static final EventType MISMATCH = EventType.warn("intensityMismatch");
     private static final EventType NO_MODEL =
             EventType.warn("noModel").health("ended the run without a model", "another run");
 
@@ -49,7 +51,9 @@ final class RoundReporter implements RoundTask.Observer {
         if (!activity.equals(lastActivity)) {
             lastActivity = activity;
             telemetry.event(ROUNDS).local("activity", activity).emit();
-            show("taking part", List.of("The site is " + activity + "."));
+            show(
+                    "taking part",
+                    LazyList.concat(List.of(List.of("The site is " + activity + "."), models.intensities())));
         }
     }
 
@@ -61,10 +65,14 @@ final class RoundReporter implements RoundTask.Observer {
     @Override
     public void finished() {
         List<String> summary = models.summary();
-        List<String> lines = summary.isEmpty() ? List.of(WITHOUT_MODEL) : summary;
+        List<String> lines =
+                summary.isEmpty() ? LazyList.concat(List.of(List.of(WITHOUT_MODEL), models.intensities())) : summary;
         EventType usual = summary.isEmpty() ? NO_MODEL : MODEL;
         lines.forEach(line -> telemetry
-                .event(line.startsWith(SiteModels.WORSE) ? WORSE_MODEL : usual)
+                .event(
+                        line.startsWith(SiteModels.WORSE)
+                                ? WORSE_MODEL
+                                : line.startsWith(SiteModels.MISMATCH) ? MISMATCH : usual)
                 .local("text", line)
                 .emit());
         show("finished", lines);

@@ -321,6 +321,7 @@ function showWire() {
     ['Outgoing: masks', number(facts.masks), 'with pseudonymous ids, image sizes, patients per class (up to five) and, for volumes, their order unless --withhold-slice-order is set'],
     ['Outgoing: losses on real images', scores, 'set by --send-real-scores; the scores are never sent'],
     ['Outgoing: Dice scores', number(site.rounds.scores), 'of the synthetic U-Net and of the final model, each beside that of your own U-Net'],
+    ['Outgoing: intensity check', 'one yes or no', 'whether the synthetic intensities of any class differ clearly from yours, in a run with rounds; the values stay here'],
     ['Outgoing: weights', number(site.rounds.updates), 'of the U-Net, after a round of fine-tuning on your images; only with --send-weights'],
     ['Kept on site: real images', number(facts.trainingImages), 'with file names and patient ids'],
     ['Kept on site: discriminator', `${number(facts.parameters)} parameters`, 'trained on your images'],

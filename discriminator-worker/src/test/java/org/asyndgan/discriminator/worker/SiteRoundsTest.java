@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.asyndgan.base.Progress;
+import org.asyndgan.base.format.Migrations;
 import org.asyndgan.discriminator.algorithm.round.ReplyOutbox;
 import org.asyndgan.discriminator.algorithm.round.RoundData;
 import org.asyndgan.discriminator.algorithm.round.SiteModels;
@@ -28,11 +29,15 @@ import org.asyndgan.discriminator.page.SiteView;
 import org.asyndgan.fixture.TinySites;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.inspect.LabelLegend;
+import org.asyndgan.imaging.intensity.ClassChannel;
+import org.asyndgan.imaging.intensity.IntensityVerdict;
+import org.asyndgan.imaging.intensity.SyntheticMedians;
 import org.asyndgan.protocol.RoundNetwork;
 import org.asyndgan.protocol.RoundReply;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.port.SiteRoundLog;
 import org.asyndgan.runtime.checkpoint.NetworkFile;
+import org.asyndgan.runtime.checkpoint.Snapshot;
 import org.asyndgan.runtime.checkpoint.SnapshotFolder;
 import org.asyndgan.runtime.checkpoint.SnapshotSchedule;
 import org.asyndgan.runtime.checkpoint.TrainingIdentity;
@@ -44,6 +49,8 @@ import org.asyndgan.unet.SegmentationTraining;
 import org.asyndgan.unet.TrainingSet.Kind;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A site against a scripted centre, with a real audit log and real snapshots. Each call of {@link #work} is a new start. */
 class SiteRoundsTest implements SiteRoundLog {
@@ -72,6 +79,58 @@ class SiteRoundsTest implements SiteRoundLog {
     private String state = "state";
     private RoundData data;
     private long now;
+
+    @Test
+    void aSiteSaysOnlyOnceWhetherTheIntensitiesMatchAndKeepsTheValues() throws IOException {
+        site(8, 0);
+        networks.add(network(0).with(mediansAt(100)));
+        work();
+        RoundReply first = replies.removeFirst();
+
+        networks.add(network(0).with(mediansAt(246)));
+        work();
+        work(3);
+
+        assertThat(first)
+                .isEqualTo(RoundReply.empty(0, 0).withSendsWeights(true).with(IntensityVerdict.MISMATCH));
+        assertThat(replies.getFirst()).isEqualTo(first);
+        assertThat(replies.getLast().intensities()).isEqualTo(IntensityVerdict.UNCHECKED);
+        assertThat(new AuditLog(root.resolve(state), "mercy").file())
+                .content()
+                .containsOnlyOnce("show a clear mismatch");
+        assertThat(model(SiteModels.SUMMARY))
+                .content()
+                .containsPattern(
+                        "POOR for this site. In channel grey, class 255 has a median of 100 .* but 24\\d in the real");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"8, 246, 3, MATCH", "4, 100, 3, UNCHECKED", "8, 100, 2, UNCHECKED"})
+    void aVerdictOnTheIntensitiesNeedsFivePatientsAndAnApprovalThatCoversIt(
+            int patients, int median, int format, IntensityVerdict expected) throws IOException {
+        site(patients, 0);
+        RunSettings run = RUN.with(Migrations.impliedSettings(format));
+        var models =
+                new SiteModels(run, data, new LabelLegend(List.of(0, 7), List.of()), model(""), ModelSummary::linesOf);
+
+        assertThat(models.compare(mediansAt(median))).isEqualTo(expected);
+    }
+
+    @Test
+    void resendsAReplyThatAnEarlierReleaseHasSaved() throws IOException {
+        site(3, 0);
+        ledger().record(RoundReply.empty(0, 4));
+        var saved = Map.of("round", 0, "revision", 4, "score", List.of(), "patients", 0, "keptModel", List.of());
+        store("replies").save(0, Snapshot.of(saved).with(Snapshot.WEIGHTS, () -> new float[0]));
+
+        open().close();
+
+        assertThat(replies).containsExactly(RoundReply.empty(0, 4).withSendsWeights(true));
+    }
+
+    private static SyntheticMedians mediansAt(double level) {
+        return new SyntheticMedians(Map.of(new ClassChannel(1, 0), new SyntheticMedians.Median(level, 20)), true);
+    }
 
     @Test
     void theModelsOfAnEarlierRunWithThisNameAreKeptButNotReused() throws IOException {

@@ -3,6 +3,7 @@ package org.asyndgan.protocol;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.asyndgan.base.FloatTensor;
+import org.asyndgan.imaging.intensity.IntensityVerdict;
 
 /**
  * A site's reply to the {@link RoundNetwork} with this round and revision.
@@ -12,6 +13,7 @@ import org.asyndgan.base.FloatTensor;
  * @param keptModel the {@link RoundNetwork#checksum} of the final model, once the site has stored it
  * @param sendsWeights whether the site fine-tunes, so that the trainer need not wait for weights that never come
  * @param leaves whether the site leaves the rounds early, so that its pending updates must not be used
+ * @param intensities only for the first network: how its medians compare with the site's real images
  */
 public record RoundReply(
         int round,
@@ -20,11 +22,20 @@ public record RoundReply(
         Optional<Update> update,
         OptionalLong keptModel,
         boolean sendsWeights,
-        boolean leaves) {
+        boolean leaves,
+        IntensityVerdict intensities) {
 
     /** Creates a reply that confirms no final model. */
     public RoundReply(int round, int revision, Optional<SiteScore> score, Optional<Update> update) {
-        this(round, revision, score, update, OptionalLong.empty(), update.isPresent(), /* leaves= */ false);
+        this(
+                round,
+                revision,
+                score,
+                update,
+                OptionalLong.empty(),
+                update.isPresent(),
+                /* leaves= */ false,
+                IntensityVerdict.UNCHECKED);
     }
 
     /** Creates a reply that only tells the trainer not to wait. */
@@ -41,7 +52,8 @@ public record RoundReply(
                 Optional.empty(),
                 OptionalLong.of(model.checksum()),
                 /* sendsWeights= */ false,
-                /* leaves= */ false);
+                /* leaves= */ false,
+                IntensityVerdict.UNCHECKED);
     }
 
     /** Creates the reply of a site that leaves early. It names the final round, so no round waits for the site. */
@@ -53,12 +65,17 @@ public record RoundReply(
                 Optional.empty(),
                 OptionalLong.empty(),
                 /* sendsWeights= */ false,
-                /* leaves= */ true);
+                /* leaves= */ true,
+                IntensityVerdict.UNCHECKED);
     }
 
     /** Returns a copy that says whether the site fine-tunes. */
     public RoundReply withSendsWeights(boolean sends) {
-        return new RoundReply(round, revision, score, update, keptModel, sends, leaves);
+        return new RoundReply(round, revision, score, update, keptModel, sends, leaves, intensities);
+    }
+
+    public RoundReply with(IntensityVerdict verdict) {
+        return new RoundReply(round, revision, score, update, keptModel, sendsWeights, leaves, verdict);
     }
 
     /**

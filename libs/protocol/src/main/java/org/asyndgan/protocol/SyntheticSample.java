@@ -1,5 +1,6 @@
 package org.asyndgan.protocol;
 
+import java.util.Optional;
 import java.util.SplittableRandom;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.Seed;
@@ -19,6 +20,7 @@ import org.asyndgan.imaging.image.LabelMap;
  * @param image in [-1, 1], shape [C, H, W]
  * @param origin provenance, identical for all samples of a data set
  * @param fieldOfView the part that is exported; outside it, the image is -1 and the labels are background
+ * @param style the site whose style the image has, if that is known
  */
 public record SyntheticSample(
         GeneratorVersion generatedBy,
@@ -29,7 +31,8 @@ public record SyntheticSample(
         LabelMap labels,
         FloatTensor image,
         SampleOrigin origin,
-        FieldOfView fieldOfView) {
+        FieldOfView fieldOfView,
+        Optional<SiteId> style) {
 
     public SyntheticSample {
         if (index < 0 || index >= count) {
@@ -39,6 +42,20 @@ public record SyntheticSample(
             throw new IllegalArgumentException("Sample " + index + " cannot be slice " + slice + " of a volume");
         }
         fieldOfView.requireInside(labels);
+    }
+
+    /** Creates a sample that does not state its style. */
+    public SyntheticSample(
+            GeneratorVersion generatedBy,
+            String id,
+            int index,
+            int count,
+            int slice,
+            LabelMap labels,
+            FloatTensor image,
+            SampleOrigin origin,
+            FieldOfView fieldOfView) {
+        this(generatedBy, id, index, count, slice, labels, image, origin, fieldOfView, Optional.empty());
     }
 
     /** Creates a sample whose id follows from the origin's seed and the index. */
@@ -54,6 +71,11 @@ public record SyntheticSample(
                 new Seed(origin.seed()).at("release").at("id").at(index).random();
         String id = String.format("%016x%016x", random.nextLong(), random.nextLong());
         return new SyntheticSample(generatedBy, id, index, count, slice, sample.labels(), sample.image(), origin, view);
+    }
+
+    public SyntheticSample withStyle(SiteId site) {
+        return new SyntheticSample(
+                generatedBy, id, index, count, slice, labels, image, origin, fieldOfView, Optional.of(site));
     }
 
     /** The image and mask as a training sample. */

@@ -1,21 +1,28 @@
 package org.asyndgan.segmentation.algorithm;
 
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
+import org.asyndgan.imaging.intensity.IntensityVerdict;
 import org.asyndgan.protocol.SiteScore;
 
 /**
- * The verdict on a synthetic data set, from the sites' scores of a U-Net that was trained on it alone.
+ * The verdict on a synthetic data set, from the sites' scores of a U-Net that was trained on it alone, and from their
+ * comparisons of its intensities with real ones. The maps are keyed by site.
  *
  * <p>Each site has one vote, and a verdict needs a majority of at least two, so that no site of several decides it.
- * An optimistic score can show that the data set is poor, but it can only second a score on test patients that finds it useful.
+ * A low score or a mismatch of the intensities is a vote for poor. An optimistic score can show that the data set is poor,
+ * but it can only second a score on test patients that finds it useful.
  *
- * @param sites the number of sites in the run, including those without a score
+ * @param sites the number of sites that were asked for a score, including those without one
  */
-public record DatasetValidation(List<SiteScore> scores, int sites) {
+public record DatasetValidation(Map<String, SiteScore> scores, Map<String, IntensityVerdict> intensities, int sites) {
 
-    public static final DatasetValidation NONE = new DatasetValidation(List.of(), 0);
+    public static final DatasetValidation NONE = new DatasetValidation(Map.of(), Map.of(), 0);
 
     /** A data set is poor below this fraction of the Dice from the sites' own images. */
     private static final double MIN_RATIO = 0.8;
@@ -24,14 +31,15 @@ public record DatasetValidation(List<SiteScore> scores, int sites) {
     private static final double MIN_DICE = 0.2;
 
     public DatasetValidation {
-        scores = List.copyOf(scores);
+        scores = Map.copyOf(scores);
+        intensities = Map.copyOf(intensities);
     }
 
     public Verdict verdict() {
-        if (mostAgree(scores, DatasetValidation::isLow) || mostAgree(onTestPatients(), DatasetValidation::isLow)) {
+        if (hasPoorScores() || isMajority(poorSites().size(), voters())) {
             return Verdict.POOR;
         }
-        return mostAgree(scores, DatasetValidation::isUseful)
+        return isMajority(useful().size(), scores.size())
                         && !usefulOnTestPatients().isEmpty()
                 ? Verdict.VALIDATED
                 : Verdict.UNVALIDATED;
@@ -41,6 +49,11 @@ public record DatasetValidation(List<SiteScore> scores, int sites) {
         return verdict() == Verdict.POOR;
     }
 
+    /** Whether the scores alone show that the data set is poor, so that its U-Net is a bad start for fine-tuning. */
+    public boolean hasPoorScores() {
+        return areMostLow(allScores()) || areMostLow(onTestPatients());
+    }
+
     /** Whether the data set has passed for every class, and at every site that has scored it. */
     public boolean isValidated() {
         return verdict() == Verdict.VALIDATED
@@ -48,46 +61,86 @@ public record DatasetValidation(List<SiteScore> scores, int sites) {
                 && unscoredClasses().isEmpty();
     }
 
-    private boolean mostAgree(List<SiteScore> voters, Predicate<SiteScore> vote) {
-        long votes = voters.stream().filter(vote).count();
-        return votes >= minVotes() && 2 * votes > voters.size();
+    private boolean areMostLow(List<SiteScore> voters) {
+        return isMajority(voters.stream().filter(DatasetValidation::isLow).count(), voters.size());
+    }
+
+    private boolean isMajority(long votes, int voters) {
+        return votes >= minVotes() && 2 * votes > voters;
     }
 
     private int minVotes() {
-        return sites > 1 ? 2 : 1;
+        return Math.max(sites, intensities.size()) > 1 ? 2 : 1;
+    }
+
+    /** The number of sites with a score or a comparison. */
+    private int voters() {
+        Set<String> voters = new TreeSet<>(scores.keySet());
+        voters.addAll(sitesWhere(intensities, verdict -> verdict != IntensityVerdict.UNCHECKED));
+        return voters.size();
+    }
+
+    private Set<String> poorSites() {
+        Set<String> poor = new TreeSet<>(lowSites());
+        poor.addAll(mismatchedSites());
+        return poor;
+    }
+
+    private List<String> lowSites() {
+        return sitesWhere(scores, DatasetValidation::isLow);
+    }
+
+    private List<String> mismatchedSites() {
+        return sitesWhere(intensities, IntensityVerdict.MISMATCH::equals);
+    }
+
+    private static <T> List<String> sitesWhere(Map<String, T> bySite, Predicate<T> test) {
+        return bySite.keySet().stream()
+                .filter(site -> test.test(bySite.get(site)))
+                .sorted()
+                .toList();
+    }
+
+    private List<SiteScore> allScores() {
+        return List.copyOf(new TreeMap<>(scores).values());
     }
 
     private List<SiteScore> onTestPatients() {
-        return scores.stream().filter(score -> !score.optimistic()).toList();
+        return allScores().stream().filter(score -> !score.optimistic()).toList();
+    }
+
+    private List<SiteScore> useful() {
+        return sitesWhere(scores, score -> score.dice() >= MIN_DICE).stream()
+                .filter(Predicate.not(poorSites()::contains))
+                .map(scores::get)
+                .toList();
     }
 
     private List<SiteScore> usefulOnTestPatients() {
-        return onTestPatients().stream().filter(DatasetValidation::isUseful).toList();
+        return useful().stream().filter(score -> !score.optimistic()).toList();
     }
 
-    private static boolean isLow(SiteScore score) {
+    /** Whether a score is a vote for poor. */
+    public static boolean isLow(SiteScore score) {
         return score.ownDice() >= MIN_DICE && score.dice() < MIN_RATIO * score.ownDice();
     }
 
-    private static boolean isUseful(SiteScore score) {
-        return score.dice() >= MIN_DICE && !isLow(score);
-    }
-
-    /** States the verdict and its evidence, without naming a site. */
+    /** States the verdict and its evidence, and names the sites for which the data set is poor. It has no real intensity. */
     public String text() {
-        if (scores.isEmpty()) {
-            return "The data set is UNVALIDATED: no site has reported a score for it on real patients. A score needs five patients with a finding.";
-        }
         return switch (verdict()) {
-            case POOR ->
-                "The data set is POOR: "
-                        + evidence(mostAgree(onTestPatients(), DatasetValidation::isLow) ? onTestPatients() : scores)
-                        + " Do not train on it alone.";
+            case POOR -> "The data set is POOR: " + whyPoor() + reasons() + " Do not train on it alone.";
             case VALIDATED ->
                 "The sites have validated the data set: " + evidence(usefulOnTestPatients()) + dissent()
                         + unscoredClasses();
-            case UNVALIDATED -> "The data set is UNVALIDATED: " + evidence(scores) + whyUnvalidated() + dissent();
+            case UNVALIDATED -> "The data set is UNVALIDATED: " + whyUnvalidated() + dissent();
         };
+    }
+
+    private String whyPoor() {
+        if (hasPoorScores()) {
+            return evidence(areMostLow(onTestPatients()) ? onTestPatients() : allScores());
+        }
+        return "that is the verdict at " + poorShare() + (scores.isEmpty() ? "." : "; " + evidence(allScores()));
     }
 
     private static String evidence(List<SiteScore> scores) {
@@ -106,23 +159,45 @@ public record DatasetValidation(List<SiteScore> scores, int sites) {
     }
 
     private String whyUnvalidated() {
-        if (onTestPatients().isEmpty()) {
-            return " No site has five test patients with a finding, so some of the scored patients have taught the generator.";
+        if (sites == 0) {
+            return "no site was asked for its own score. Sites give one only for a run's own data set, and not with --segmentation-rounds 0.";
         }
-        return scores.stream().anyMatch(score -> isUseful(score) || isLow(score))
-                ? " Too few sites agree on a verdict."
-                : " Both U-Nets have learnt too little for a verdict.";
+        if (scores.isEmpty()) {
+            return "no site has reported a score for it on real patients. A score needs five patients with a finding.";
+        }
+        if (onTestPatients().isEmpty()) {
+            return evidence(allScores())
+                    + " No site has five test patients with a finding, so some of the scored patients have taught the generator.";
+        }
+        return evidence(allScores())
+                + (useful().isEmpty() && poorSites().isEmpty()
+                        ? " Both U-Nets have learnt too little for a verdict."
+                        : " Too few sites agree on a verdict.");
     }
 
     private String dissent() {
-        long low = scores.stream().filter(DatasetValidation::isLow).count();
-        return low == 0
+        return poorSites().isEmpty() ? "" : " It is reported as POOR for " + poorShare() + "." + reasons();
+    }
+
+    private String poorShare() {
+        return voters() == 1
+                ? "the only site that judged it"
+                : poorSites().size() + " of the " + voters() + " sites that judged it";
+    }
+
+    private String reasons() {
+        return reason(lowSites(), "its U-Net has less than " + MIN_RATIO + " of the Dice from own images")
+                + reason(mismatchedSites(), "the intensities of at least one class differ clearly from the real ones");
+    }
+
+    private static String reason(List<String> names, String what) {
+        return names.isEmpty()
                 ? ""
-                : " It is reported as POOR for " + low + " of the " + scores.size() + " sites that scored it.";
+                : " At " + (names.size() == 1 ? "site " : "sites ") + String.join(", ", names) + ", " + what + ".";
     }
 
     private String unscoredClasses() {
-        List<String> omitted = scores.stream()
+        List<String> omitted = allScores().stream()
                 .flatMap(score -> score.omitted().stream())
                 .distinct()
                 .filter(name -> !isScored(name))
@@ -135,7 +210,7 @@ public record DatasetValidation(List<SiteScore> scores, int sites) {
 
     /** Like a verdict, a class needs a score on test patients, and a second site's score. */
     private boolean isScored(String className) {
-        List<SiteScore> covering = scores.stream()
+        List<SiteScore> covering = allScores().stream()
                 .filter(score -> !score.omitted().contains(className))
                 .toList();
         return covering.size() >= minVotes() && !covering.stream().allMatch(SiteScore::optimistic);

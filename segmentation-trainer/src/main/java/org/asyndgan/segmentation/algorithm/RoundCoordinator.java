@@ -9,8 +9,11 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.asyndgan.base.FloatTensor;
+import org.asyndgan.imaging.intensity.IntensityVerdict;
+import org.asyndgan.imaging.intensity.SyntheticMedians;
 import org.asyndgan.protocol.RoundNetwork;
 import org.asyndgan.protocol.RoundReply;
 import org.asyndgan.protocol.RunSettings;
@@ -29,7 +32,7 @@ import org.asyndgan.unet.SegmentationTraining;
  */
 public final class RoundCoordinator {
 
-    /** The share of the synthetic weights in the start if the data set is poor; the rest is random (Ash and Adams 2020). */
+    /** The share of the synthetic weights in the start if the sites' scores are poor; the rest is random (Ash and Adams 2020). */
     private static final double SHRUNK_SHARE = 0.3;
 
     private final RunSettings run;
@@ -40,6 +43,7 @@ public final class RoundCoordinator {
     private final Map<SiteId, SiteReplies> replies = new HashMap<>();
 
     private RoundNetwork synthetic;
+    private Function<SiteId, SyntheticMedians> medians;
     private RoundNetwork current;
     private long checksum;
     private Map<SiteId, Integer> members = Map.of();
@@ -64,14 +68,22 @@ public final class RoundCoordinator {
                 replies.computeIfAbsent(site, first -> new SiteReplies()).add(reply, revision);
             }
         });
-        List<SiteScore> scores = replies.values().stream()
-                .flatMap(site -> site.scores.values().stream())
-                .toList();
-        return new DatasetValidation(scores, log.members().size());
+        Map<String, SiteScore> scores = new TreeMap<>();
+        Map<String, IntensityVerdict> intensities = new TreeMap<>();
+        replies.forEach((site, replied) -> {
+            replied.scores.values().forEach(score -> scores.put(site.slug(), score));
+            intensities.put(site.slug(), replied.intensities);
+        });
+        return new DatasetValidation(scores, intensities, log.members().size());
     }
 
-    /** Starts or resumes the rounds for the weights [P] that were trained on this revision of the data set. */
-    public void start(FloatTensor weights, int revision) {
+    /**
+     * Starts or resumes the rounds for the weights [P] that were trained on this revision of the data set.
+     *
+     * @param mediansOfSite the intensities of the data set that each site is to compare with its own
+     */
+    public void start(FloatTensor weights, int revision, Function<SiteId, SyntheticMedians> mediansOfSite) {
+        medians = mediansOfSite;
         synthetic = new RoundNetwork(RoundNetwork.VALIDATION, revision, /* shrunk= */ false, 0, weights);
         RoundNetwork latest = log.latestNetwork().orElse(synthetic);
         if (latest.revision() == revision) {
@@ -86,7 +98,7 @@ public final class RoundCoordinator {
     }
 
     private void begin(RoundNetwork network) {
-        log.publish(network);
+        log.publish(network, network.round() == RoundNetwork.VALIDATION ? medians : _ -> SyntheticMedians.NONE);
         current = network;
         checksum = current.checksum();
         beganAt = nanoTime.getAsLong();
@@ -158,7 +170,7 @@ public final class RoundCoordinator {
         }
         FloatTensor shrunk =
                 current.weights().times(SHRUNK_SHARE).plus(1 - SHRUNK_SHARE, SegmentationTraining.initialWeights(run));
-        boolean isPoor = hasBegunFrom(shrunk).orElse(result().validation().isPoor());
+        boolean isPoor = hasBegunFrom(shrunk).orElse(result().validation().hasPoorScores());
         return new RoundNetwork(1, current.revision(), isPoor, 0, isPoor ? shrunk : current.weights());
     }
 
@@ -265,8 +277,16 @@ public final class RoundCoordinator {
                 .toList();
         Map<String, SiteScore> finalScores = scoresIn(run.finalRound());
         absent.forEach(finalScores::remove);
+        Map<String, IntensityVerdict> intensities = new TreeMap<>();
+        members.keySet().forEach(site -> intensities.put(site.slug(), repliesOf(site).intensities));
         return new RoundResult(
-                scoresIn(RoundNetwork.VALIDATION), finalScores, sent, current.updates(), current.shrunk(), absent);
+                scoresIn(RoundNetwork.VALIDATION),
+                intensities,
+                finalScores,
+                sent,
+                current.updates(),
+                current.shrunk(),
+                absent);
     }
 
     private Map<String, SiteScore> scoresIn(int round) {
@@ -281,6 +301,7 @@ public final class RoundCoordinator {
     private static final class SiteReplies {
         final Map<Integer, SiteScore> scores = new HashMap<>();
         final NavigableMap<Integer, RoundReply.Update> updates = new TreeMap<>();
+        IntensityVerdict intensities = IntensityVerdict.UNCHECKED;
         int lastRound = -1;
         int sentUpdates;
         boolean sendsWeights;
@@ -292,6 +313,7 @@ public final class RoundCoordinator {
             if (reply.round() > lastRound && reply.revision() == revision) {
                 reply.score().ifPresent(score -> scores.put(reply.round(), score));
                 reply.update().ifPresent(update -> updates.put(reply.round(), update));
+                intensities = reply.round() == RoundNetwork.VALIDATION ? reply.intensities() : intensities;
                 keptModel = reply.keptModel();
                 sentUpdates += reply.update().isPresent() ? 1 : 0;
             }

@@ -1,6 +1,7 @@
 package org.asyndgan.segmentation.algorithm;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -9,6 +10,8 @@ import java.util.Map;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FileErrors;
+import org.asyndgan.base.PrivateFiles;
+import org.asyndgan.imaging.intensity.IntensityVerdict;
 import org.asyndgan.protocol.SiteScore;
 import org.asyndgan.runtime.checkpoint.StateJson;
 
@@ -16,6 +19,7 @@ import org.asyndgan.runtime.checkpoint.StateJson;
  * What the sites have replied in the rounds so far. The maps are keyed by site.
  *
  * @param syntheticScores the scores of the U-Net that has seen only synthetic images
+ * @param intensities how the data set's intensities compare with each site's real ones
  * @param finalScores the scores of the final model
  * @param sentUpdates the number of rounds in which each member has sent weights
  * @param averagedUpdates the number of those that arrived in time and were accepted
@@ -24,6 +28,7 @@ import org.asyndgan.runtime.checkpoint.StateJson;
  */
 public record RoundResult(
         Map<String, SiteScore> syntheticScores,
+        Map<String, IntensityVerdict> intensities,
         Map<String, SiteScore> finalScores,
         Map<String, Integer> sentUpdates,
         int averagedUpdates,
@@ -31,7 +36,7 @@ public record RoundResult(
         List<String> absent) {
 
     /** The result before the first round, and of a run without rounds. */
-    public static final RoundResult NONE = new RoundResult(Map.of(), Map.of(), Map.of(), 0, false, List.of());
+    public static final RoundResult NONE = new RoundResult(Map.of(), Map.of(), Map.of(), Map.of(), 0, false, List.of());
 
     /** Reads what a trainer has written, or fails with {@link ErrorCode#RESULT_UNUSABLE}. */
     public static RoundResult read(Path file) {
@@ -46,8 +51,17 @@ public record RoundResult(
         }
     }
 
+    /** Replaces a file that {@link #read} reads. */
+    public void writeTo(Path file) throws IOException {
+        PrivateFiles.write(file, StateJson.write(this).getBytes(StandardCharsets.UTF_8));
+    }
+
+    public RoundResult withIntensities(Map<String, IntensityVerdict> bySite) {
+        return new RoundResult(syntheticScores, bySite, finalScores, sentUpdates, averagedUpdates, shrunk, absent);
+    }
+
     public DatasetValidation validation() {
-        return new DatasetValidation(List.copyOf(syntheticScores.values()), sentUpdates.size());
+        return new DatasetValidation(syntheticScores, intensities, sentUpdates.size());
     }
 
     /** The number of updates that were sent, but not averaged. */

@@ -5,9 +5,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.asyndgan.base.ErrorCode;
@@ -17,6 +20,7 @@ import org.asyndgan.imaging.image.EightBit;
 import org.asyndgan.imaging.image.FieldOfView;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.protocol.SiteId;
 import org.asyndgan.protocol.SyntheticSample;
 import org.asyndgan.runtime.checkpoint.ScratchFile;
 
@@ -41,6 +45,8 @@ public final class SampleFile implements AutoCloseable {
 
     /** By the index of a case's first sample. */
     private final NavigableMap<Integer, FieldOfView> views = new TreeMap<>();
+    /** Likewise. */
+    private final Map<Integer, SiteId> styles = new HashMap<>();
 
     private int gathered;
     private SyntheticSample first;
@@ -66,6 +72,7 @@ public final class SampleFile implements AutoCloseable {
             continuesVolume.clear();
             classes.clear();
             views.clear();
+            styles.clear();
             gathered = 0;
             first = null;
         }
@@ -85,6 +92,7 @@ public final class SampleFile implements AutoCloseable {
         continuesVolume.set(sample.index(), sample.slice() > 0);
         if (sample.slice() == 0) {
             views.put(sample.index(), sample.fieldOfView());
+            sample.style().ifPresent(site -> styles.put(sample.index(), site));
         }
         gathered++;
         if (first == null || sample.index() < first.index()) {
@@ -141,6 +149,11 @@ public final class SampleFile implements AutoCloseable {
     /** The part of one of the {@link #samples} that is not padding. */
     public FieldOfView fieldOfView(int index) {
         return views.floorEntry(index).getValue();
+    }
+
+    /** The site whose style one of the {@link #samples} has, if its case states that. */
+    public Optional<SiteId> style(int index) {
+        return Optional.ofNullable(styles.get(views.floorKey(index)));
     }
 
     @Override

@@ -1,7 +1,6 @@
 package org.asyndgan.segmentation.worker;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -12,7 +11,6 @@ import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FileErrors;
 import org.asyndgan.base.FolderTree;
-import org.asyndgan.base.PrivateFiles;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.protocol.RoundNetwork;
 import org.asyndgan.protocol.RunSettings;
@@ -20,13 +18,13 @@ import org.asyndgan.protocol.SyntheticSample;
 import org.asyndgan.runtime.RunTask;
 import org.asyndgan.runtime.checkpoint.SnapshotFolder;
 import org.asyndgan.runtime.checkpoint.SnapshotSchedule;
-import org.asyndgan.runtime.checkpoint.StateJson;
 import org.asyndgan.runtime.checkpoint.TrainingIdentity;
 import org.asyndgan.segmentation.algorithm.DatasetValidation;
 import org.asyndgan.segmentation.algorithm.RoundCoordinator;
 import org.asyndgan.segmentation.algorithm.RoundResult;
 import org.asyndgan.segmentation.algorithm.SampleFile;
 import org.asyndgan.segmentation.algorithm.SampleInbox;
+import org.asyndgan.segmentation.algorithm.StyleMedians;
 import org.asyndgan.unet.ModelFiles;
 import org.asyndgan.unet.SegmentationTraining;
 import org.asyndgan.unet.TrainingSet;
@@ -138,7 +136,11 @@ final class SegmenterTask implements RunTask, AutoCloseable {
                     Duration.ofMinutes(properties.roundMinutes()),
                     System::nanoTime,
                     telemetry::roundWarning));
-            rounds.get().start(training.weights(), received.first().origin().revision());
+            rounds.get()
+                    .start(
+                            training.weights(),
+                            received.first().origin().revision(),
+                            StyleMedians.of(received, run)::forSite);
         }
     }
 
@@ -189,8 +191,7 @@ final class SegmenterTask implements RunTask, AutoCloseable {
 
     @Override
     public void finish() {
-        byte[] json = StateJson.write(roundResult()).getBytes(StandardCharsets.UTF_8);
-        write(SegmentationTrainer.ROUNDS_FILE, file -> PrivateFiles.write(file, json));
+        write(SegmentationTrainer.ROUNDS_FILE, roundResult()::writeTo);
         telemetry.finished(roundResult(), received.first().origin());
         writeDataset();
     }

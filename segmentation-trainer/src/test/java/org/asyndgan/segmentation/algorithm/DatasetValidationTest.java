@@ -1,10 +1,19 @@
 package org.asyndgan.segmentation.algorithm;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.asyndgan.imaging.intensity.IntensityVerdict.MATCH;
+import static org.asyndgan.imaging.intensity.IntensityVerdict.MISMATCH;
+import static org.asyndgan.imaging.intensity.IntensityVerdict.UNCHECKED;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.asyndgan.protocol.SiteScore;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -42,7 +51,11 @@ class DatasetValidationTest {
         DatasetValidation validation = of(GOOD, GOOD, new SiteScore(0, 1, false, List.of()));
 
         assertThat(validation.isValidated()).isFalse();
-        assertThat(validation.text()).contains("Dice 0.80, against 0.80", "POOR for 1 of the 3 sites");
+        assertThat(validation.text())
+                .contains(
+                        "Dice 0.80, against 0.80",
+                        "POOR for 1 of the 3 sites",
+                        "At site c, its U-Net has less than 0.8");
     }
 
     @Test
@@ -86,11 +99,56 @@ class DatasetValidationTest {
 
     @Test
     void theOnlyScoreAmongSeveralSitesGivesNoVerdict() {
-        assertThat(new DatasetValidation(List.of(LOW), 3).text()).contains("set is UNVALIDATED", "Too few sites");
-        assertThat(new DatasetValidation(List.of(GOOD), 3).text()).contains("set is UNVALIDATED", "Too few sites");
+        assertThat(new DatasetValidation(Map.of("a", LOW), Map.of(), 3).text())
+                .contains("set is UNVALIDATED", "Too few sites");
+        assertThat(new DatasetValidation(Map.of("a", GOOD), Map.of(), 3).text())
+                .contains("set is UNVALIDATED", "Too few sites");
     }
 
+    @Test
+    void wrongIntensitiesAreAVoteForPoorWhateverTheScore() {
+        Map<String, SiteScore> scores = of(GOOD, GOOD, GOOD).scores();
+        var atOne = new DatasetValidation(scores, Map.of("a", MATCH, "b", MISMATCH), 3);
+        var atTwo = new DatasetValidation(scores, Map.of("a", MISMATCH, "b", MISMATCH), 3);
+
+        assertThat(atOne.isValidated()).isFalse();
+        assertThat(atOne.text()).contains("have validated", "POOR for 1 of the 3", "At site b, the intensities");
+        assertThat(atTwo.text()).contains("set is POOR", "Dice 0.80", "At sites a, b, the intensities");
+        assertThat(atTwo.hasPoorScores()).isFalse();
+    }
+
+    @Test
+    void aLowScoreAtOneSiteAndWrongIntensitiesAtAnotherAreTwoVotes() {
+        assertThat(new DatasetValidation(of(LOW, GOOD, GOOD).scores(), Map.of("b", MISMATCH), 3).text())
+                .contains("set is POOR", "At site a, its U-Net", "At site b, the intensities");
+    }
+
+    @Test
+    void withoutRoundsOnlyTheIntensitiesCanGiveAVerdict() {
+        assertThat(new DatasetValidation(Map.of(), Map.of("a", MISMATCH, "b", MISMATCH, "c", MATCH), 0).isPoor())
+                .isTrue();
+        assertThat(new DatasetValidation(Map.of(), Map.of("a", MISMATCH, "b", UNCHECKED), 0).text())
+                .contains("set is UNVALIDATED", "At site a, the intensities");
+        assertThat(new DatasetValidation(Map.of(), Map.of("a", MATCH), 0).text())
+                .contains("set is UNVALIDATED", "--segmentation-rounds 0")
+                .doesNotContain("five patients");
+    }
+
+    @Test
+    void readsAResultThatAnEarlierReleaseHasStored(@TempDir Path folder) throws IOException {
+        Path file = Files.writeString(folder.resolve("rounds.json"), """
+                {"syntheticScores": {"a": {"dice": 0.6, "ownDice": 0.8, "optimistic": false, "omitted": []}},
+                 "finalScores": {}, "sentUpdates": {"a": 0}, "averagedUpdates": 0, "shrunk": false, "absent": []}""");
+
+        assertThat(RoundResult.read(file).validation()).isEqualTo(of(LOW));
+    }
+
+    /** The sites are named a, b, c and so on. */
     private static DatasetValidation of(SiteScore... scores) {
-        return new DatasetValidation(List.of(scores), scores.length);
+        Map<String, SiteScore> bySite = new HashMap<>();
+        for (SiteScore score : scores) {
+            bySite.put(Character.toString('a' + bySite.size()), score);
+        }
+        return new DatasetValidation(bySite, Map.of(), scores.length);
     }
 }

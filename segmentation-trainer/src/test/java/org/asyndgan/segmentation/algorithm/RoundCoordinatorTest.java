@@ -10,8 +10,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.asyndgan.base.FloatTensor;
+import org.asyndgan.imaging.intensity.ClassChannel;
+import org.asyndgan.imaging.intensity.IntensityVerdict;
+import org.asyndgan.imaging.intensity.SyntheticMedians;
 import org.asyndgan.protocol.RoundNetwork;
 import org.asyndgan.protocol.RoundReply;
 import org.asyndgan.protocol.RunSettings;
@@ -44,6 +48,8 @@ class RoundCoordinatorTest implements TrainerRoundLog {
     private static final SiteId A = new SiteId("a");
     private static final SiteId B = new SiteId("b");
     private static final SiteId C = new SiteId("c");
+    private static final Map<SiteId, SyntheticMedians> MEDIANS =
+            Map.of(A, new SyntheticMedians(Map.of(new ClassChannel(1, 0), new SyntheticMedians.Median(182, 9)), true));
     private static final Duration DEADLINE = Duration.ofHours(1);
     private static final double UNIT = 1e-3;
 
@@ -51,6 +57,7 @@ class RoundCoordinatorTest implements TrainerRoundLog {
     private final Map<SiteId, Integer> members = new TreeMap<>(Map.of(A, 30, B, 30));
     private final List<RoundNetwork> networks = new ArrayList<>();
     private final List<Map.Entry<SiteId, RoundReply>> replies = new ArrayList<>();
+    private final List<SyntheticMedians> mediansForA = new ArrayList<>();
     private final List<String> warnings = new ArrayList<>();
     private RoundCoordinator coordinator;
     private int delivered;
@@ -60,7 +67,27 @@ class RoundCoordinatorTest implements TrainerRoundLog {
     void restart() {
         delivered = 0;
         coordinator = new RoundCoordinator(RUN, this, DEADLINE, () -> now, warnings::add);
-        coordinator.start(synthetic, 0);
+        coordinator.start(synthetic, 0, MEDIANS::get);
+    }
+
+    @Test
+    void wrongIntensitiesMakeTheDataSetPoorButKeepItsUNetAsTheStart() {
+        var score = Optional.of(new SiteScore(0.8, 0.8, false, List.of()));
+        for (SiteId site : List.of(A, B)) {
+            reply(
+                    site,
+                    new RoundReply(0, 0, score, Optional.empty())
+                            .withSendsWeights(true)
+                            .with(IntensityVerdict.MISMATCH));
+        }
+        update(A, 10, 1);
+
+        assertThat(mediansForA).containsExactly(MEDIANS.get(A), SyntheticMedians.NONE);
+        assertThat(coordinator.network()).isEqualTo(new RoundNetwork(1, 0, false, 0, synthetic));
+        DatasetValidation validation = coordinator.result().validation();
+        assertThat(validation.text()).contains("is POOR: ", "At sites a, b, the intensities");
+        delivered = 0;
+        assertThat(RoundCoordinator.validationIn(this, 0)).isEqualTo(validation);
     }
 
     @Test
@@ -356,7 +383,8 @@ class RoundCoordinatorTest implements TrainerRoundLog {
     }
 
     @Override
-    public void publish(RoundNetwork network) {
+    public void publish(RoundNetwork network, Function<SiteId, SyntheticMedians> medians) {
+        mediansForA.add(medians.apply(A));
         networks.add(network);
     }
 

@@ -12,13 +12,19 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.RandomAccess;
+import org.asyndgan.base.FloatTensor;
+import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.EightBit;
 import org.asyndgan.imaging.image.FieldOfView;
 import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.imaging.intensity.ClassChannel;
+import org.asyndgan.imaging.intensity.SyntheticMedians;
+import org.asyndgan.imaging.intensity.SyntheticMedians.Median;
 import org.asyndgan.imaging.mask.MaskComparison;
 import org.asyndgan.protocol.GeneratorVersion;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SampleOrigin;
+import org.asyndgan.protocol.SiteId;
 import org.asyndgan.protocol.SiteShare;
 import org.asyndgan.protocol.SyntheticSample;
 import org.junit.jupiter.api.Test;
@@ -31,6 +37,33 @@ class SampleFileTest {
 
     @TempDir
     private Path folder;
+
+    @Test
+    void aSiteGetsTheMediansOfItsOwnStyleOrElseThoseOfAllCases() {
+        var dark = new SiteId("dark");
+        var bright = new SiteId("bright");
+        RunSettings run = RunSettings.DEFAULT.with("image.size", 8);
+        try (SampleFile file = new SampleFile(folder, run)) {
+            for (int i = 0; i < 6; i++) {
+                float value = (i < 4 ? 3 : 203) / 127.5f - 1;
+                var sample = new TrainingSample(
+                        FloatTensor.generate(_ -> value, 1, 8, 8), LabelMap.generate(8, 8, 2, p -> p % 2));
+                SampleOrigin origin = sample(i, 6, 0).origin();
+                file.add(SyntheticSample.of(GeneratorVersion.INITIAL, i, 6, 0, sample, FieldOfView.whole(8, 8), origin)
+                        .withStyle(i < 4 ? dark : bright));
+            }
+
+            StyleMedians medians = StyleMedians.of(file, run);
+
+            var first = new ClassChannel(1, 0);
+            assertThat(medians.forSite(dark).medians()).containsEntry(first, new Median(3, 4));
+            assertThat(medians.forSite(bright).medians()).containsEntry(first, new Median(203, 2));
+            assertThat(medians.forSite(bright).isOwnStyle()).isTrue();
+            SyntheticMedians ofStranger = medians.forSite(new SiteId("stranger"));
+            assertThat(ofStranger.medians()).containsEntry(first, new Median(3, 6));
+            assertThat(ofStranger.isOwnStyle()).isFalse();
+        }
+    }
 
     @Test
     void returnsSamplesInIndexOrderAndIgnoresDuplicates() {

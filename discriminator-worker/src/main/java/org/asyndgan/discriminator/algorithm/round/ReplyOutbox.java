@@ -3,6 +3,7 @@ package org.asyndgan.discriminator.algorithm.round;
 import java.util.List;
 import java.util.Optional;
 import org.asyndgan.base.FloatTensor;
+import org.asyndgan.imaging.intensity.IntensityVerdict;
 import org.asyndgan.protocol.RoundReply;
 import org.asyndgan.protocol.SiteScore;
 import org.asyndgan.protocol.port.SiteRoundLog;
@@ -36,12 +37,13 @@ public final class ReplyOutbox {
             throw new IllegalStateException("Round " + reply.round() + " has already been answered");
         }
         ledger.requireConsent();
-        var saved = new Saved(
+        var saved = new SavedReply(
                 reply.round(),
                 reply.revision(),
                 reply.score().stream().toList(),
                 reply.update().map(RoundReply.Update::patients).orElse(0),
-                reply.keptModel().stream().boxed().toList());
+                reply.keptModel().stream().boxed().toList(),
+                reply.intensities());
         float[] weights =
                 reply.update().map(update -> update.weights().toArray()).orElse(new float[0]);
         store.save(reply.round(), Snapshot.of(saved).with(Snapshot.WEIGHTS, () -> weights));
@@ -52,7 +54,7 @@ public final class ReplyOutbox {
     /** Sends the latest reply again if the topic lacks it, but without weights if the site no longer sends any. */
     void recover(boolean sendsWeights) {
         if (log.lastReply() < lastRound()) {
-            RoundReply reply = store.latest(Saved.class)
+            RoundReply reply = store.latest(SavedReply.class)
                     .filter(saved -> saved.state().round() == lastRound())
                     .map(saved -> restore(saved, sendsWeights))
                     .orElse(RoundReply.empty(lastRound(), 0).withSendsWeights(sendsWeights));
@@ -60,8 +62,8 @@ public final class ReplyOutbox {
         }
     }
 
-    private static RoundReply restore(Snapshot<Saved> snapshot, boolean sendsWeights) {
-        Saved saved = snapshot.state();
+    private static RoundReply restore(Snapshot<SavedReply> snapshot, boolean sendsWeights) {
+        SavedReply saved = snapshot.state();
         float[] weights = snapshot.tensor(Snapshot.WEIGHTS);
         return new RoundReply(
                 saved.round(),
@@ -73,7 +75,8 @@ public final class ReplyOutbox {
                         : Optional.empty(),
                 saved.keptModel().stream().mapToLong(Long::longValue).findFirst(),
                 sendsWeights,
-                /* leaves= */ false);
+                /* leaves= */ false,
+                saved.intensities());
     }
 
     /** The site's audit log, which outlasts the run's other state. */
@@ -90,5 +93,11 @@ public final class ReplyOutbox {
     }
 
     /** A reply without its weights. It has at most one score and one checksum, and 0 patients if it has no update. */
-    record Saved(int round, int revision, List<SiteScore> score, int patients, List<Long> keptModel) {}
+    record SavedReply(
+            int round,
+            int revision,
+            List<SiteScore> score,
+            int patients,
+            List<Long> keptModel,
+            IntensityVerdict intensities) {}
 }

@@ -17,11 +17,17 @@ import org.asyndgan.base.AtomicFile;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FileErrors;
+import org.asyndgan.base.LazyList;
 import org.asyndgan.base.PatientMinimum;
 import org.asyndgan.base.PrivateFiles;
+import org.asyndgan.base.format.Migrations;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.Split;
 import org.asyndgan.imaging.inspect.LabelLegend;
+import org.asyndgan.imaging.intensity.ClassIntensities;
+import org.asyndgan.imaging.intensity.IntensityComparison;
+import org.asyndgan.imaging.intensity.IntensityVerdict;
+import org.asyndgan.imaging.intensity.SyntheticMedians;
 import org.asyndgan.protocol.RoundNetwork;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SiteScore;
@@ -43,6 +49,10 @@ public final class SiteModels {
     /** Begins each line of the {@link #SUMMARY} that says that another U-Net is better than the final model. */
     public static final String WORSE = "The final model is WORSE";
 
+    /** Begins each line of the {@link #SUMMARY} that names a class with wrong intensities. */
+    public static final String MISMATCH = "The data set is POOR for this site.";
+
+    private static final String INTENSITIES = "intensities.txt";
     private static final String IDENTITY = ".identity";
 
     private final RunSettings run;
@@ -141,6 +151,33 @@ public final class SiteModels {
         return publishable(ModelFiles.NETWORK, file -> score(file, data.withBorrowed()), /* isOptimistic= */ true);
     }
 
+    /** Compares the data set's intensities with the real ones, keeps the {@link #intensities}, and returns what may leave the site. */
+    public IntensityVerdict compare(SyntheticMedians synthetic) {
+        if (synthetic.medians().isEmpty()) {
+            return IntensityVerdict.UNCHECKED;
+        }
+        var real = ClassIntensities.ofSite(data.cases(), run.classTable(), run.dataset());
+        var comparison = IntensityComparison.of(real, synthetic, run.classTable(), run.dataset());
+        List<String> lines = switch (comparison.verdict()) {
+            case UNCHECKED ->
+                List.of(
+                        "The data set's intensities were not judged here. That needs a class in five patients, and a channel with a unit or cases in this site's style.");
+            case MATCH ->
+                List.of("The centre's medians of the synthetic intensities show no clear mismatch with this site's.");
+            case MISMATCH ->
+                comparison.mismatches().stream()
+                        .map(line -> MISMATCH + " " + line)
+                        .toList();
+        };
+        write(INTENSITIES, file -> Files.write(file, lines));
+        return Migrations.reportsIntensities(run.format()) ? comparison.verdict() : IntensityVerdict.UNCHECKED;
+    }
+
+    /** What the comparison of the intensities has found, with real values; empty before the validation. */
+    public List<String> intensities() {
+        return linesOf(INTENSITIES);
+    }
+
     /** Keeps the final model, and returns the score that may leave the site. It may have seen the borrowed patients, so they do not count. */
     Optional<SiteScore> keepFinal(RoundNetwork network) {
         save(ModelFiles.FINAL, network.updates() > 0 ? Kind.FINAL : Kind.ASYNDGAN, network);
@@ -150,7 +187,7 @@ public final class SiteModels {
         boolean hasImages = !data.equals(RoundData.NONE);
         int borrowed = data.borrowed().size();
         var result = new FinalScores(run.name(), folder, network.updates() > 0, hasImages, borrowed, scores);
-        List<String> summary = summarise.apply(result);
+        List<String> summary = LazyList.concat(List.of(summarise.apply(result), intensities()));
         write(SUMMARY, file -> Files.write(file, summary));
         return publishable(ModelFiles.FINAL, this::testScore, /* isOptimistic= */ false);
     }
@@ -185,8 +222,12 @@ public final class SiteModels {
 
     /** The lines of the {@link #SUMMARY}; empty before the final model has arrived. */
     public List<String> summary() {
+        return linesOf(SUMMARY);
+    }
+
+    private List<String> linesOf(String file) {
         try {
-            return has(SUMMARY) ? Files.readAllLines(folder.resolve(SUMMARY)) : List.of();
+            return has(file) ? Files.readAllLines(folder.resolve(file)) : List.of();
         } catch (IOException e) {
             throw unusable(e);
         }

@@ -20,7 +20,8 @@ import org.asyndgan.unet.SegmentationTraining;
  * A site's part of the rounds, one step per poll. It trains a U-Net on its own images, scores the synthetic one beside
  * it, fine-tunes each round's network if its staff agree, and keeps the final model.
  *
- * <p>It scores two networks per run, the first and the last. A site that has fallen behind skips to the latest round.
+ * <p>It scores two networks per run, the first and the last, and compares intensities once. So a centre cannot search for
+ * the real ones by asking again. A site that has fallen behind skips to the latest round.
  * Not thread-safe.
  */
 public final class SiteRounds implements AutoCloseable {
@@ -130,7 +131,8 @@ public final class SiteRounds implements AutoCloseable {
     private void workOn(RoundNetwork network) {
         int round = network.round();
         if (round == RoundNetwork.VALIDATION) {
-            send(new RoundReply(round, network.revision(), models.validate(network), Optional.empty()));
+            send(new RoundReply(round, network.revision(), models.validate(network), Optional.empty())
+                    .with(models.compare(network.medians())));
         } else if (round == run.finalRound()) {
             send(RoundReply.confirming(network, models.keepFinal(network)));
         } else if (tuning.isEmpty()) {

@@ -72,6 +72,7 @@ public final class SyntheticDataset {
                 .renderAll(orders.subList(firstCase, depths.length), Stages::finished, (order, slices) -> {
                     writer.slice = 0;
                     writer.view = order.mask().fieldOfView();
+                    writer.style = order.style().site();
                     return slices.stream().allMatch(writer::add);
                 });
     }
@@ -183,6 +184,7 @@ public final class SyntheticDataset {
         private int index;
         private int slice;
         private FieldOfView view;
+        private SiteId style;
 
         Writer(int first, int count, Predicate<List<SyntheticSample>> consumer) {
             this.first = first;
@@ -192,7 +194,8 @@ public final class SyntheticDataset {
 
         boolean add(TrainingSample sample) {
             if (index >= first) {
-                pending.add(SyntheticSample.of(generator.version(), index, count, slice, sample, view, origin));
+                pending.add(SyntheticSample.of(generator.version(), index, count, slice, sample, view, origin)
+                        .withStyle(style));
             }
             index++;
             slice++;

@@ -82,6 +82,11 @@ public final class Migrations {
                 : Optional.of("version 0.7.0 began the run, and no later one can continue its training");
     }
 
+    /** Whether a site reports its comparison of the intensities. The approval of an earlier run has not covered that. */
+    public static boolean reportsIntensities(int format) {
+        return format >= 3;
+    }
+
     /** The names of the topics that a run of this format has beside the current ones, and that may hold a site's data. */
     public static List<String> retiredTopics(int format, String federation, String run, String site) {
         return format >= 2
@@ -99,6 +104,15 @@ public final class Migrations {
             grid.put("length", 0.0);
         }
         return unchanged(source, stored);
+    }
+
+    /** The fields that a worker's stored state lacks before format 3, with their values. The state is named by its type. */
+    public static Map<String, Object> impliedFields(String state) {
+        return switch (state) {
+            case "RoundResult" -> Map.of("intensities", Map.of());
+            case "SavedReply" -> Map.of("intensities", "UNCHECKED");
+            default -> Map.of();
+        };
     }
 
     /** Returns the fields of a JSON file that has the same ones in all formats, without its format. */

@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.IntStream;
 import org.asyndgan.imaging.dataset.ClassTable;
+import org.asyndgan.imaging.intensity.IntensityVerdict;
 import org.asyndgan.protocol.RoundReply;
 import org.asyndgan.protocol.SiteScore;
 import org.asyndgan.schemas.ReplyMessage;
@@ -26,7 +27,12 @@ record ReplyCodec(WeightCodec weights) implements Codec<RoundReply, ReplyMessage
                         .map(update -> new UpdateField(update.patients(), weights.encode(update.weights())))
                         .orElse(null),
                 reply.sendsWeights(),
-                reply.leaves());
+                reply.leaves(),
+                switch (reply.intensities()) {
+                    case UNCHECKED -> null;
+                    case MATCH -> true;
+                    case MISMATCH -> false;
+                });
     }
 
     @Override
@@ -40,7 +46,10 @@ record ReplyCodec(WeightCodec weights) implements Codec<RoundReply, ReplyMessage
                                 new RoundReply.Update(update.getPatients(), weights.decode(update.getWeights()))),
                 message.getKeptModel() == NO_MODEL ? OptionalLong.empty() : OptionalLong.of(message.getKeptModel()),
                 message.getSendsWeights(),
-                message.getLeaves());
+                message.getLeaves(),
+                Optional.ofNullable(message.getIntensitiesMatch())
+                        .map(matches -> matches ? IntensityVerdict.MATCH : IntensityVerdict.MISMATCH)
+                        .orElse(IntensityVerdict.UNCHECKED));
     }
 
     private SiteScoreField encodeScore(SiteScore score) {

@@ -1,7 +1,9 @@
 package org.asyndgan.kafka.codec;
 
+import java.util.Optional;
 import org.asyndgan.imaging.mask.MaskComparison;
 import org.asyndgan.protocol.SampleOrigin;
+import org.asyndgan.protocol.SiteId;
 import org.asyndgan.protocol.SyntheticSample;
 import org.asyndgan.protocol.Withdrawal;
 import org.asyndgan.schemas.MaskComparisonField;
@@ -44,7 +46,8 @@ record SampleCodec(PixelCodec pixels, int classesWithBody) implements Codec<Synt
                                 row.score()))
                         .toList(),
                 origin.masks().areCombined(),
-                PixelCodec.encode(sample.fieldOfView()));
+                PixelCodec.encode(sample.fieldOfView()),
+                sample.style().map(SiteId::slug).orElse(null));
     }
 
     private static ShapeField encodeShape(MaskComparison.Summary shape) {
@@ -86,7 +89,8 @@ record SampleCodec(PixelCodec pixels, int classesWithBody) implements Codec<Synt
                 pixels.labels(message.getLabels()),
                 pixels.image(message.getImage()),
                 origin,
-                pixels.fieldOfView(message.getFieldOfView()));
+                pixels.fieldOfView(message.getFieldOfView()),
+                Optional.ofNullable(message.getStyle()).map(SiteId::new));
     }
 
     @Override

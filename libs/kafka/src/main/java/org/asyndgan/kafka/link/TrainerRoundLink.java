@@ -11,8 +11,10 @@ import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.asyndgan.imaging.intensity.SyntheticMedians;
 import org.asyndgan.kafka.Decoded;
 import org.asyndgan.kafka.Resources;
 import org.asyndgan.kafka.codec.SchemaRegistry;
@@ -109,10 +111,10 @@ public final class TrainerRoundLink implements TrainerRoundLog, AutoCloseable {
     }
 
     @Override
-    public void publish(RoundNetwork network) {
+    public void publish(RoundNetwork network, Function<SiteId, SyntheticMedians> medians) {
         for (SiteId site : members().keySet()) {
             if (latestNetwork(site).map(RoundNetwork::round).orElse(-1) < network.round()) {
-                writer.write(Stream.of(registry.record(topics.networks(site), network)));
+                writer.write(Stream.of(registry.record(topics.networks(site), network.with(medians.apply(site)))));
             }
         }
     }

@@ -19,6 +19,7 @@ import org.asyndgan.schemas.LabelsField;
 import org.asyndgan.schemas.ManifestMessage;
 import org.asyndgan.schemas.MaskMessage;
 import org.asyndgan.schemas.MaskUseField;
+import org.asyndgan.schemas.MedianField;
 import org.asyndgan.schemas.NetworkMessage;
 import org.asyndgan.schemas.ParticipationField;
 import org.asyndgan.schemas.PatientCountField;
@@ -44,8 +45,9 @@ class InvalidMessagesTest {
     @Test
     void networksAndReplies() {
         int bytes = Float.BYTES * TOPICS.run().uNet().parameterCount();
-        var network =
-                new Sample(TOPICS.networks(MERCY), new NetworkMessage(6, 0, false, 0, ByteBuffer.allocate(bytes)));
+        var network = new Sample(
+                TOPICS.networks(MERCY),
+                new NetworkMessage(6, 0, false, 0, ByteBuffer.allocate(bytes), List.of(), false));
         var reply = new Sample(
                 TOPICS.replies(MERCY),
                 new ReplyMessage(
@@ -55,8 +57,13 @@ class InvalidMessagesTest {
                         new SiteScoreField(0.5, 0.5, false, List.of()),
                         new UpdateField(9, ByteBuffer.allocate(bytes)),
                         true,
-                        false));
+                        false,
+                        null));
 
+        network.refuses("medians", List.of(new MedianField(0, 0, 1.0, 1)), "class 0 is out of range");
+        network.refuses("medians", List.of(new MedianField(1, 8, 1.0, 1)), "channel 8 is out of range");
+        network.refuses("medians", List.of(new MedianField(1, 0, Double.NaN, 1)), "must be finite");
+        network.refuses("medians", List.of(new MedianField(1, 0, 1.0, 0)), "at least 1 case");
         network.refuses("round", 7, "no round 7");
         network.refuses("weights", ByteBuffer.allocate(bytes + 4), "bytes, not " + bytes);
         network.refuses("weights", ByteBuffer.allocate(bytes).putInt(8, -1), "not finite");
@@ -200,7 +207,8 @@ class InvalidMessagesTest {
                         0,
                         List.of(),
                         false,
-                        new FieldOfViewField(8, 16, 80, 160)));
+                        new FieldOfViewField(8, 16, 80, 160),
+                        "mercy"));
 
         sample.refuses("fieldOfView.width", 17, "exceeds its mask");
         sample.refuses("fieldOfView.sourceHeight", 0, "out of range");

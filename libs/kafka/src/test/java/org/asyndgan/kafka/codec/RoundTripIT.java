@@ -22,6 +22,9 @@ import org.asyndgan.imaging.dataset.Modality;
 import org.asyndgan.imaging.image.EightBit;
 import org.asyndgan.imaging.image.FieldOfView;
 import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.imaging.intensity.ClassChannel;
+import org.asyndgan.imaging.intensity.IntensityVerdict;
+import org.asyndgan.imaging.intensity.SyntheticMedians;
 import org.asyndgan.imaging.mask.MaskComparison;
 import org.asyndgan.kafka.Decoded;
 import org.asyndgan.kafka.SharedStack;
@@ -106,7 +109,16 @@ class RoundTripIT {
         FloatTensor weights =
                 FloatTensor.generate(Math::sin, topics.run().uNet().parameterCount());
 
-        assertRoundTrips(topics.networks(MERCY), new RoundNetwork(3, 1, flag, 4, weights));
+        assertRoundTrips(
+                topics.networks(MERCY),
+                new RoundNetwork(
+                        3,
+                        1,
+                        flag,
+                        4,
+                        weights,
+                        new SyntheticMedians(
+                                Map.of(new ClassChannel(2, 0), new SyntheticMedians.Median(-0.5, 7)), flag)));
         assertRoundTrips(topics.replies(MERCY), RoundReply.empty(2, 1));
         assertRoundTrips(
                 topics.replies(MERCY),
@@ -121,7 +133,8 @@ class RoundTripIT {
                         Optional.of(new RoundReply.Update(9, weights)),
                         OptionalLong.of(7),
                         flag,
-                        !flag));
+                        !flag,
+                        flag ? IntensityVerdict.MATCH : IntensityVerdict.MISMATCH));
     }
 
     @Property(tries = 100)

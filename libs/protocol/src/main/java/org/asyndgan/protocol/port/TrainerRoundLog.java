@@ -3,6 +3,8 @@ package org.asyndgan.protocol.port;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
+import org.asyndgan.imaging.intensity.SyntheticMedians;
 import org.asyndgan.protocol.RoundNetwork;
 import org.asyndgan.protocol.RoundReply;
 import org.asyndgan.protocol.SiteId;
@@ -16,8 +18,8 @@ public interface TrainerRoundLog {
     /** The network of the latest round that has been sent to any member. */
     Optional<RoundNetwork> latestNetwork();
 
-    /** Sends a network to each member that has none of its round or a later one. */
-    void publish(RoundNetwork network);
+    /** Sends a network to each member that has none of its round or a later one, with the medians for that member. */
+    void publish(RoundNetwork network, Function<SiteId, SyntheticMedians> medians);
 
     /** Delivers all valid replies that this method has not delivered yet. */
     void readReplies(BiConsumer<SiteId, RoundReply> consumer);

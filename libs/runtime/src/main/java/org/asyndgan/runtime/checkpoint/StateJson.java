@@ -5,7 +5,10 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.MapperFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.Map;
 import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.format.Migrations;
 
 /** Converts a snapshot's state to and from JSON. All components of a record are required. */
 public final class StateJson {
@@ -29,6 +32,11 @@ public final class StateJson {
     /** Parses a state; throws {@link SnapshotException} (ADG-305) if the JSON describes another type. */
     public static <S> S read(String json, Class<S> state) {
         try {
+            Map<String, Object> implied = Migrations.impliedFields(state.getSimpleName());
+            if (!implied.isEmpty() && JSON.readTree(json) instanceof ObjectNode fields) {
+                implied.forEach((name, value) -> fields.putIfAbsent(name, JSON.valueToTree(value)));
+                return JSON.treeToValue(fields, state);
+            }
             return JSON.readValue(json, state);
         } catch (JsonProcessingException e) {
             throw new SnapshotException(

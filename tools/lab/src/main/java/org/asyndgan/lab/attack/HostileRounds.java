@@ -8,9 +8,11 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.Seed;
 import org.asyndgan.discriminator.algorithm.round.RoundData;
+import org.asyndgan.imaging.intensity.SyntheticMedians;
 import org.asyndgan.protocol.RoundNetwork;
 import org.asyndgan.protocol.RoundReply;
 import org.asyndgan.protocol.RunSettings;
@@ -44,7 +46,7 @@ final class HostileRounds implements TrainerRoundLog, AutoCloseable {
     /** Conducts all rounds from the weights [P] of the synthetic U-Net. */
     Outcome conduct(FloatTensor synthetic, Consumer<String> warnings) {
         var coordinator = new RoundCoordinator(run, this, Duration.ofHours(1), () -> 0, warnings);
-        coordinator.start(synthetic, 0);
+        coordinator.start(synthetic, 0, _ -> SyntheticMedians.NONE);
         while (!coordinator.isDone()) {
             coordinator.pollOnce();
         }
@@ -70,7 +72,7 @@ final class HostileRounds implements TrainerRoundLog, AutoCloseable {
     }
 
     @Override
-    public void publish(RoundNetwork network) {
+    public void publish(RoundNetwork network, Function<SiteId, SyntheticMedians> medians) {
         unanswered = Optional.of(network);
     }
 
@@ -96,7 +98,7 @@ final class HostileRounds implements TrainerRoundLog, AutoCloseable {
     }
 
     private static SiteScore opposite(Optional<SiteScore> truth) {
-        boolean isPoor = new DatasetValidation(truth.stream().toList(), 1).isPoor();
+        boolean isPoor = truth.filter(DatasetValidation::isLow).isPresent();
         return new SiteScore(isPoor ? 1 : 0, isPoor ? 0 : 1, /* optimistic= */ false, List.of());
     }
 
