@@ -13,7 +13,7 @@ public final class Expectation {
             List.of(new Trial(12, 0.53), new Trial(24, 0.72), new Trial(48, 0.67), new Trial(89, 0.75));
 
     /** The largest site of the trial whose denoiser failed its style check. */
-    private static final int LARGEST_FAILURE = 24;
+    private static final int LARGEST_FAILURE = 12;
 
     private Expectation() {}
 

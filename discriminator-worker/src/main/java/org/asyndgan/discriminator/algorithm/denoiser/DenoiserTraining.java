@@ -42,7 +42,7 @@ public final class DenoiserTraining implements AutoCloseable {
 
     private Optional<DenoiserVerdict> verdict;
     private Optional<TrainedDenoiser> result = Optional.empty();
-    private Optional<StyleCheck> style = Optional.empty();
+    private Optional<StyleVerdict> style = Optional.empty();
     private Optional<CopyFinder> copies = Optional.empty();
     private double loss = Double.NaN;
     private boolean hasMemorised;
@@ -70,7 +70,7 @@ public final class DenoiserTraining implements AutoCloseable {
     private void recover(boolean mayTrain) {
         Optional<Snapshot<State>> latest = snapshots.latest(State.class);
         if (latest.isPresent() && latest.get().state().result() != null) {
-            style = Optional.ofNullable(latest.get().state().result().styleOrNull());
+            style = Optional.ofNullable(latest.get().state().result().styleVerdictOrNull());
             finish(restoreResult(latest.get()), latest.get().state().result().hasMemorised());
         } else if (mayTrain) {
             trainer = Optional.of(new GuardedTrainer(plan, copyFinder()));
@@ -128,7 +128,7 @@ public final class DenoiserTraining implements AutoCloseable {
 
     private void saveAndFinish(TrainedDenoiser trained) {
         if (trained.check().passes() && !plan.run().draft().unchecked()) {
-            style = trainer.map(GuardedTrainer::checkStyle);
+            style = trainer.map(open -> open.checkStyle().verdict(trained.keptStep()));
         }
         List<Reconstruction> closest = trained.closest();
         var saved = new Result(
@@ -180,7 +180,7 @@ public final class DenoiserTraining implements AutoCloseable {
         result = Optional.of(trained);
         if (!trained.check().passes()) {
             verdict = Optional.of(DenoiserVerdict.FAILED);
-        } else if (style.stream().allMatch(own -> own.passes(trained.keptStep()))) {
+        } else if (style.stream().allMatch(StyleVerdict::passes)) {
             verdict = Optional.of(DenoiserVerdict.PASSED);
         } else {
             verdict = Optional.of(hasMemorised ? DenoiserVerdict.MEMORISED_EARLY : DenoiserVerdict.POOR_STYLE);
@@ -237,8 +237,7 @@ public final class DenoiserTraining implements AutoCloseable {
                 + result.map(trained -> " It was trained for " + trained.steps() + " of at most " + maxSteps()
                                 + " steps, and has the weights of step " + trained.keptStep() + ". "
                                 + trained.check().description()
-                                + style.map(own -> " " + own.description(trained.keptStep()))
-                                        .orElse("") + describe(trained.rare()))
+                                + style.map(own -> " " + own.description()).orElse("") + describe(trained.rare()))
                         .orElse("")
                 + describeGuard()
                 + describeGrouping();
@@ -326,6 +325,6 @@ public final class DenoiserTraining implements AutoCloseable {
             boolean isOutsideConstant,
             RareClasses rare,
             MemorisationCheck check,
-            StyleCheck styleOrNull,
+            StyleVerdict styleVerdictOrNull,
             List<String> closest) {}
 }

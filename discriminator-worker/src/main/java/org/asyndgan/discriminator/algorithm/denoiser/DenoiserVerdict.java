@@ -8,7 +8,8 @@ public enum DenoiserVerdict {
             "it memorised patients before it had learnt the site's style. The data set gets no case in that style."
                     + " More steps will not help: add patients, and ask the centre for a new run. The measurements that follow are of the last weights that had not memorised"),
     POOR_STYLE(
-            "it was barely trained, or its images were not found to show their masks. The data set gets no case in the site's style"),
+            "it has not learnt what the site's images look like for a given mask, so its own would be shapeless or wrong."
+                    + " The data set gets no case in the site's style. Add patients, or ask the centre for a run with more --draft-site-steps if that has limited the training"),
     DIVERGED("its training has diverged"),
     NOT_SAVED("its weights cannot be saved"),
     NOT_RESTORED("the site has already answered in this run, without it or from weights that are lost"),

@@ -142,7 +142,7 @@ final class GuardedTrainer implements AutoCloseable {
     Optional<TrainedDenoiser> check() {
         List<Long> open = List.copyOf(checkpoints.keySet());
         long step = open.get(hasMemorised ? open.size() / 2 : open.size() - 1);
-        attacked.assign(checkpoints.get(step));
+        load(step);
         TrainedDenoiser result =
                 passed.filter(known -> known.keptStep() == step).orElseGet(() -> attack(step));
         if (result.check().passes()) {
@@ -158,15 +158,25 @@ final class GuardedTrainer implements AutoCloseable {
         return Optional.empty();
     }
 
+    /** Returns the denoiser of a checkpoint, which is valid until the next one is loaded or checked. */
+    SliceDenoiser load(long step) {
+        if (!checkpoints.containsKey(step)) {
+            throw new IllegalArgumentException(
+                    "Step " + step + " has no checkpoint; choose one of " + checkpoints.keySet());
+        }
+        attacked.assign(checkpoints.get(step));
+        return attacked;
+    }
+
     private TrainedDenoiser attack(long step) {
         ReconstructionAttack attack = ReconstructionAttack.strongest(attacked, split, copies);
         return new TrainedDenoiser(
                 steps, step, checkpoints.get(step), data.means(), split.rare(), attack.check(), attack.best());
     }
 
-    /** Checks the images of the weights that {@link #check} has returned. */
+    /** Checks the style of the weights that {@link #check} has returned. */
     StyleCheck checkStyle() {
-        return StyleCheck.of(plan, split, data, attacked);
+        return StyleCheck.of(split, attacked);
     }
 
     Snapshot<State> snapshot() {

@@ -106,6 +106,11 @@ public record SliceDenoiser(
         return images;
     }
 
+    /** Returns the flat images of the site's mean intensities for the slices' masks, from which the sampler starts, as [B, C, N, N]. */
+    FloatTensor meanImages(List<DraftSlice> rows) {
+        return conditions(rows).means();
+    }
+
     /** Overwrites the channels that the site lacks, and each slice's unknown pixels and rare classes, in [B, C, N, N]. */
     public FloatTensor whereKnown(FloatTensor maps, List<DraftSlice> rows, float elsewhere) {
         FloatTensor present = slices.masks().blanked(maps, elsewhere);

@@ -1,163 +1,146 @@
 package org.asyndgan.discriminator.algorithm.denoiser;
 
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
-import java.util.SplittableRandom;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 import org.asyndgan.base.FloatTensor;
-import org.asyndgan.imaging.dataset.TrainingSample;
+import org.asyndgan.base.LazyList;
 import org.asyndgan.imaging.image.LabelMap;
-import org.asyndgan.nn.architecture.UNet;
-import org.asyndgan.nn.diffusion.Diffusion;
 import org.asyndgan.nn.diffusion.NoiseSchedule;
-import org.asyndgan.nn.loss.DiceCeLoss;
-import org.asyndgan.nn.loss.MarginalLoss;
-import org.asyndgan.nn.network.LearningRate;
-import org.asyndgan.nn.network.Network;
-import org.asyndgan.nn.network.Optimizer;
-import org.asyndgan.protocol.RunSettings;
 
 /**
- * Measures whether a denoiser's images show their masks, as the site's real images do.
+ * Measures whether a denoiser has learnt what the site's images look like for a given mask.
  *
- * <p>A small U-Net learns from the real images of the first half of the patients. It then segments slices of the second half,
- * and images that are generated for the same masks. The real slices are the reference, so a hard task does not fail the
- * check. If the U-Net finds little in them either, only the length of the training decides.
+ * <p>Each half D predicts labelled slices x of the other half's patients from their masks and context alone. The prediction is
+ * the sampler's first step without its noise, D(μ) at the highest level, where μ is the flat image of the site's mean
+ * intensities. That step chooses an image's layout, so a denoiser that predicts no better than μ generates clouds.
  *
- * @param real the mean Dice on the real slices, in [0, 1]
- * @param generated the mean Dice on the generated ones
- * @param margin by how much the Dice of a generated slice exceeds {@link #MIN_RATIO} times that of the real one
+ * <pre>explained = 1 − Σ |D(μ) − x|² / Σ |μ − x|²</pre>
+ *
+ * <p>The sums run over the slices, and |·|² is the mean square in the known pixels of a region. This share of the variance is
+ * at most 1, and at most 0 if nothing has been learnt that holds for other patients. It depends on neither chance nor guidance.
+ *
+ * @param nearLabels the share in and around the labelled structures. It stays low if the denoiser ignores the masks
+ * @param overall the mean of that and of the whole slices' share. The latter alone would fail surroundings that are only texture
  */
-public record StyleCheck(double real, double generated, Mean margin) {
+public record StyleCheck(double nearLabels, double overall) {
 
-    public static final double MIN_RATIO = 0.8;
-
-    /** Below this Dice on real slices, the U-Net cannot tell good images from bad ones. */
-    private static final double MIN_REAL_DICE = 0.2;
-
-    /** After fewer steps, a pre-trained denoiser follows the mask but often does not know the site, so it fails where the measurement leaves doubt. */
-    private static final long MIN_TRUSTED_STEPS = 50;
+    /** For both shares. docs/experiments.md has its error rates. */
+    private static final double MIN_EXPLAINED = 0.25;
 
     /** The start is public, so the change of a few steps might be inverted into the images from which it came. */
     private static final long MIN_STEPS = 12;
 
+    /** About the number of slices per half, unless it has more patients. */
     private static final int SLICES = 40;
-    private static final int STEPS = 120;
-    private static final int WIDTH = 12;
-    private static final int DEPTH = 2;
-    private static final LearningRate RATE = new LearningRate(0.005, 0.5);
 
-    static StyleCheck of(DenoiserPlan plan, PatientSplit split, DenoiserData data, SliceDenoiser denoiser) {
-        RunSettings run = plan.run();
-        var random = new SplittableRandom(plan.seed("style", 0));
-        List<DraftSlice> targets =
-                ReconstructionAttack.targets(
-                                SliceKind.LABELLED,
-                                data.slices(),
-                                split.halves().get(1),
-                                SLICES)
-                        .stream()
-                        .flatMap(List::stream)
-                        .filter(slice ->
-                                DenoiserData.hasLabel(run, slice.sample().labels()))
-                        // Without annotated surroundings, the outline of the known pixels would give the mask away.
-                        .filter(slice -> knownClasses(slice.sample())
-                                .anyMatch(k -> k != DiceCeLoss.IGNORED
-                                        && k < run.classLayout().firstLabelled()))
-                        .toList();
-        List<FloatTensor> images = denoiser.generate(
-                targets, NoiseSchedule.DEFAULT, run.draft().guidanceRule(), shape -> Diffusion.noise(random, shape));
-        var architecture = new UNet(run.channels(), run.classes(), WIDTH, DEPTH, /* outerLevels= */ 1);
-        try (Network uNet = architecture.open(random.nextLong())) {
-            train(uNet, architecture.optimizer(uNet.parameters()), data, random);
-            double[] real = new double[targets.size()];
-            double[] generated = new double[targets.size()];
-            double[] margins = new double[targets.size()];
-            for (int i = 0; i < targets.size(); i++) {
-                real[i] = dice(run, uNet, targets.get(i).sample());
-                generated[i] = dice(run, uNet, targets.get(i).sample().withImage(images.get(i)));
-                margins[i] = generated[i] - MIN_RATIO * real[i];
-            }
-            return new StyleCheck(Mean.of(real).value(), Mean.of(generated).value(), Mean.of(margins));
-        }
-    }
+    /** How many pixels of the draft around a label count as near it. */
+    private static final int REACH = 3;
 
-    private static void train(Network uNet, Optimizer optimizer, DenoiserData data, SplittableRandom random) {
-        for (int step = 0; step < STEPS; step++) {
-            List<TrainingSample> batch = data.batch(0, random, /* isAugmented= */ true).stream()
-                    .map(DraftSlice::sample)
-                    .toList();
-            int[] classes =
-                    batch.stream().flatMapToInt(StyleCheck::knownClasses).toArray();
-            uNet.parameters().zeroGradients();
-            uNet.accumulateGradients(MarginalLoss.evaluate(logits(uNet, batch), classes, List.of())
-                    .gradient());
-            optimizer.step(RATE.at(step, STEPS));
-        }
-    }
-
-    /** The denoiser has not learnt the unknown pixels, so the U-Net must not see them. */
-    private static FloatTensor logits(Network uNet, List<TrainingSample> samples) {
-        return uNet.forward(FloatTensor.stack(samples.stream()
-                .map(sample -> sample.unlabelled().blanked(sample.image(), 0))
-                .toList()));
-    }
-
-    private static IntStream knownClasses(TrainingSample sample) {
-        return IntStream.range(0, sample.labels().size())
-                .map(p -> sample.unlabelled().isUnknown(p)
-                        ? DiceCeLoss.IGNORED
-                        : sample.labels().at(p));
-    }
-
-    /** The mean Dice of the labelled classes that the sample has. */
-    private static double dice(RunSettings run, Network uNet, TrainingSample sample) {
-        LabelMap found = LabelMap.mostLikely(logits(uNet, List.of(sample)).row(0));
-        int[] truth = knownClasses(sample).toArray();
-        int[] annotated = new int[run.classes()];
-        int[] predicted = new int[run.classes()];
-        int[] both = new int[run.classes()];
-        for (int p = 0; p < truth.length; p++) {
-            if (truth[p] != DiceCeLoss.IGNORED) {
-                annotated[truth[p]]++;
-                predicted[found.at(p)]++;
-                both[truth[p]] += truth[p] == found.at(p) ? 1 : 0;
+    /** Both shares are NaN if no known pixel varies. Without any label that the denoiser has learnt, both are that of the whole slices. */
+    public static StyleCheck of(PatientSplit split, SliceDenoiser denoiser) {
+        List<Errors> ofPredictions = new ArrayList<>();
+        List<Errors> ofMeans = new ArrayList<>();
+        for (int half = 0; half < PatientSplit.HALVES; half++) {
+            List<DraftSlice> unseen = LazyList.concat(ReconstructionAttack.targets(
+                    SliceKind.LABELLED, denoiser.slices(), split.halves().get(1 - half), SLICES));
+            for (List<DraftSlice> real : LazyList.partition(unseen, DenoiserData.BATCH_SIZE)) {
+                FloatTensor flat = denoiser.meanImages(real);
+                ofPredictions.addAll(errors(denoiser, real, predict(denoiser.half(half), real, flat)));
+                ofMeans.addAll(errors(denoiser, real, flat));
             }
         }
-        return IntStream.range(run.classLayout().firstLabelled(), run.classes())
-                .filter(k -> annotated[k] > 0)
-                .mapToDouble(k -> 2.0 * both[k] / (annotated[k] + predicted[k]))
-                .average()
-                .orElse(0);
+        double whole = explained(ofPredictions, ofMeans, Errors::whole);
+        double near = explained(ofPredictions, ofMeans, Errors::nearLabels);
+        return Double.isNaN(near) ? new StyleCheck(whole, whole) : new StyleCheck(near, (near + whole) / 2);
     }
 
-    /** Whether the ratio of the Dice scores reaches its limit; after enough steps, within the standard error. The first steps never pass. */
+    private static FloatTensor predict(SliceDenoiser half, List<DraftSlice> real, FloatTensor flat) {
+        float[] sigmas = new float[real.size()];
+        Arrays.fill(sigmas, NoiseSchedule.DEFAULT.sigma(0));
+        List<DraftSlice> inputs =
+                new LazyList<>(real.size(), row -> real.get(row).withImage(flat.row(row)));
+        return half.denoise(inputs, sigmas).clipped();
+    }
+
+    private static double explained(List<Errors> ofPredictions, List<Errors> ofMeans, ToDoubleFunction<Errors> region) {
+        double variance = ofMeans.stream().mapToDouble(region).sum();
+        return variance == 0
+                ? Double.NaN
+                : 1 - ofPredictions.stream().mapToDouble(region).sum() / variance;
+    }
+
+    private static List<Errors> errors(SliceDenoiser denoiser, List<DraftSlice> real, FloatTensor images) {
+        FloatTensor known = denoiser.whereKnown(images.plus(-1, DraftSlice.images(real)), real, Float.NaN);
+        int firstLabelled = denoiser.slices().rare().firstLabelled();
+        return IntStream.range(0, real.size())
+                .mapToObj(row -> Errors.of(
+                        known.row(row), surroundings(real.get(row).sample().labels(), firstLabelled)))
+                .toList();
+    }
+
+    /** Marks the pixels that are at most {@link #REACH} rows and columns from a label. */
+    private static boolean[] surroundings(LabelMap labels, int firstLabelled) {
+        int width = labels.width();
+        boolean[] isNear = new boolean[labels.size()];
+        for (int p = 0; p < isNear.length; p++) {
+            if (labels.at(p) >= firstLabelled) {
+                int left = Math.max(0, p % width - REACH);
+                int right = Math.min(width, p % width + REACH + 1);
+                int bottom = Math.min(labels.height(), p / width + REACH + 1);
+                for (int row = Math.max(0, p / width - REACH); row < bottom; row++) {
+                    Arrays.fill(isNear, row * width + left, row * width + right, true);
+                }
+            }
+        }
+        return isNear;
+    }
+
+    /** Whether both shares reach the limit. The first steps never pass. */
     public boolean passes(long keptStep) {
-        if (real < MIN_REAL_DICE) {
-            return keptStep >= MIN_TRUSTED_STEPS;
-        }
-        return keptStep >= MIN_STEPS && generated >= needed(keptStep);
+        return keptStep >= MIN_STEPS && nearLabels >= MIN_EXPLAINED && overall >= MIN_EXPLAINED;
     }
 
-    private double needed(long keptStep) {
-        return Math.max(0, MIN_RATIO * real - (keptStep >= MIN_TRUSTED_STEPS ? margin.standardError() : 0));
+    StyleVerdict verdict(long keptStep) {
+        return new StyleVerdict(passes(keptStep), description(keptStep));
     }
 
-    /** A sentence for the site's own staff. The numbers must not leave the site. */
-    public String description(long keptStep) {
-        if (real < MIN_REAL_DICE) {
-            return "Its images could not be measured, because the site has no suitable labelled slices, or a small U-Net cannot"
-                    + " segment the real ones either. It is then used only after "
-                    + MIN_TRUSTED_STEPS + " steps or more; look at the images yourself.";
-        }
+    private String description(long keptStep) {
         if (keptStep < MIN_STEPS) {
             return "Weights from fewer than " + MIN_STEPS + " steps are never used, whatever their images show.";
         }
+        if (Double.isNaN(overall)) {
+            return "Its style could not be measured, because the site's slices are blank or not annotated.";
+        }
         return String.format(
                 Locale.ROOT,
-                "A small U-Net has a Dice of %.2f on real slices, and of %.2f on generated ones (at least %.2f needed).",
-                real,
-                generated,
-                needed(keptStep));
+                "From their masks alone, each half predicts the other half's images with an explained variance of %.2f near the"
+                        + " labels, and %.2f overall (at least %.2f needed for both).",
+                nearLabels,
+                overall,
+                MIN_EXPLAINED);
+    }
+
+    /** The mean squared errors of one slice; 0 for a region without known pixels. */
+    private record Errors(double nearLabels, double whole) {
+
+        /** @param differences [C, N, N], and NaN where they are unknown */
+        static Errors of(FloatTensor differences, boolean[] isNear) {
+            return new Errors(
+                    meanSquare(
+                            differences, IntStream.range(0, differences.size()).filter(i -> isNear[i % isNear.length])),
+                    meanSquare(differences, IntStream.range(0, differences.size())));
+        }
+
+        private static double meanSquare(FloatTensor values, IntStream positions) {
+            return positions
+                    .mapToDouble(i -> values.at(i) * values.at(i))
+                    .filter(square -> !Double.isNaN(square))
+                    .average()
+                    .orElse(0);
+        }
     }
 }

@@ -454,7 +454,7 @@ class DenoiserTrainingTest {
                 assertThat(training.passed()).isEmpty();
                 assertThat(training.description())
                         .contains("it memorised patients", "add patients", "weights of step 1.")
-                        .doesNotContain("show their masks");
+                        .doesNotContain("has not learnt what");
             }
         }
     }
@@ -504,34 +504,6 @@ class DenoiserTrainingTest {
                 .toList();
         DenoiserPlan plan = plan(run, samples);
         return new DenoiserData(run, plan.masks(), plan.split()).means();
-    }
-
-    @Test
-    void aStyleThatCannotBeMeasuredPassesOnlyAfterEnoughSteps() {
-        var unmeasured = new StyleCheck(0, 0, Mean.of());
-
-        assertThat(unmeasured.passes(25)).isFalse();
-        assertThat(unmeasured.passes(50)).isTrue();
-        assertThat(unmeasured.description(25)).contains("could not be measured");
-    }
-
-    @Test
-    void weightsOfTheFirstStepsNeverPassTheStyleCheck() {
-        var convincing = new StyleCheck(0.7, 0.9, Mean.of(0.34, 0.34));
-
-        assertThat(convincing.passes(11)).isFalse();
-        assertThat(convincing.description(11)).contains("fewer than 12 steps");
-        assertThat(convincing.passes(12)).isTrue();
-    }
-
-    @Test
-    void aStyleJustBelowTheLimitPassesOnlyAfterEnoughSteps() {
-        // The limit is 0.8 · 0.65 = 0.52, and the standard error 0.04.
-        var doubtful = new StyleCheck(0.65, 0.51, Mean.of(-0.05, 0.03));
-
-        assertThat(doubtful.passes(25)).isFalse();
-        assertThat(doubtful.description(25)).contains("0.52 needed");
-        assertThat(doubtful.passes(50)).isTrue();
     }
 
     @Test

@@ -1,9 +1,13 @@
 package org.asyndgan.base.format;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
@@ -34,6 +38,9 @@ public final class Migrations {
     /** Where version 0.7.0 differed from that. */
     private static final Map<String, Object> IMPLIED_IN_1 =
             Map.of(StoredFormat.FIELD, 1, "image.length", 0.0, "image.bodyCrop", false, "draft.coupling", "PIXELS");
+
+    /** Where formats 1 and 2 store the Dice scores of a denoiser's style check. Format 3 stores its verdict. */
+    private static final String STYLE_SCORES = "styleOrNull";
 
     private Migrations() {}
 
@@ -113,6 +120,42 @@ public final class Migrations {
             case "SavedReply" -> Map.of("intensities", "UNCHECKED");
             default -> Map.of();
         };
+    }
+
+    /** Returns the state of a worker's snapshot, as JSON. A damaged one stays as it is, for its reader to report. */
+    public static String snapshotState(String stored) {
+        if (!stored.contains(STYLE_SCORES)) {
+            return stored;
+        }
+        try {
+            JsonNode state = new ObjectMapper().readTree(stored);
+            if (!(state.get("result") instanceof ObjectNode result && result.has(STYLE_SCORES))) {
+                return stored;
+            }
+            JsonNode scores = result.remove(STYLE_SCORES);
+            long keptStep = result.path("keptStep").asLong();
+            result.set("styleVerdictOrNull", scores.isNull() ? scores : styleVerdict(scores, keptStep));
+            return state.toString();
+        } catch (JsonProcessingException _) {
+            return stored;
+        }
+    }
+
+    /** Applies the limits of versions 0.7.0 and 0.8.0 to the Dice scores that they have measured. */
+    private static JsonNode styleVerdict(JsonNode scores, long keptStep) {
+        double real = scores.path("real").asDouble();
+        double generated = scores.path("generated").asDouble();
+        boolean isTrusted = keptStep >= 50;
+        double tolerance = isTrusted ? scores.at("/margin/standardError").asDouble() : 0;
+        boolean passes = real < 0.2 ? isTrusted : keptStep >= 12 && generated >= Math.max(0, 0.8 * real - tolerance);
+        String description = String.format(
+                Locale.ROOT,
+                "It has %s the style check of an earlier version, in which a small U-Net had a Dice of %.2f on real slices,"
+                        + " and of %.2f on generated ones.",
+                passes ? "passed" : "failed",
+                real,
+                generated);
+        return JsonNodeFactory.instance.objectNode().put("passes", passes).put("description", description);
     }
 
     /** Returns the fields of a JSON file that has the same ones in all formats, without its format. */

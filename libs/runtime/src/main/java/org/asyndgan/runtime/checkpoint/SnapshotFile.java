@@ -92,7 +92,8 @@ public final class SnapshotFile {
     public <S> Snapshot<S> read(Class<S> state) {
         Map<String, Supplier<float[]>> tensors = new TreeMap<>();
         content.names().forEach(name -> tensors.put(name, () -> tensor(name)));
-        return new Snapshot<>(StateJson.read(content.metadata().get(STATE), state), tensors);
+        return new Snapshot<>(
+                StateJson.read(Migrations.snapshotState(content.metadata().get(STATE)), state), tensors);
     }
 
     private float[] tensor(String name) {
