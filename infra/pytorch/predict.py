@@ -38,8 +38,9 @@ def load(path):
 class UNet:
     """Maps images [B, C, H, W] in [-1, 1] to logits [B, K, H, W]. H and W must be divisible by `multiple`."""
 
-    def __init__(self, weights):
+    def __init__(self, weights, run):
         self.weights = weights
+        self.run = run
         self.depth = sum(name.startswith("decoder.") and name.endswith(".0.weight") for name in weights)
         self.outer_levels = sum(name.startswith("outer.") and name.endswith(".0.weight") for name in weights)
         self.multiple = 2 ** (self.depth + self.outer_levels)
@@ -69,6 +70,7 @@ class UNet:
         return self.layer(skip + F.interpolate(self.outer(skip, level - 1), scale_factor=2), f"outer.{level}", 3)
 
     def __call__(self, x):
+        x = torch.stack([network_input(image, self.run, self.weights) for image in x])
         if self.outer_levels == 0:
             return self.conv(self.inner(x), "head", padding=0)
         return F.pixel_shuffle(self.conv(self.outer(x, self.outer_levels), "head", padding=0), 2)
@@ -147,6 +149,33 @@ def normalise(volume, channel, settings, size, window=percentile_window):
     else:
         ends = window(volume)
     return resized(np.interp(volume, ends, [-1, 1])).clamp(-1, 1)
+
+
+def colour_scores(picture: torch.Tensor) -> torch.Tensor:
+    """Z-scores each colour of [3, H, W] by the pixels that are not black, and maps the scores to [-1, 1] by one window."""
+    lit = (picture > -1).any(0)
+    if not lit.any():
+        return picture
+    colours = picture[:, lit]
+    scores = (picture - colours.mean(1)[:, None, None]) / colours.std(1, correction=0).clamp(min=1 / 255)[:, None, None]
+    low, high = np.percentile(scores[:, lit], [0.5, 99.5])
+    return torch.from_numpy(np.interp(scores, [min(-1, low), max(1, high)], [-1, 1])).float()
+
+
+def network_input(image: torch.Tensor, run: dict, weights: dict[str, torch.Tensor]) -> torch.Tensor:
+    """Converts a normalised window [C, H, W] by nnU-Net's rules: colours become z-scores, and units become linear."""
+    channels = run["image"]["channels"]
+    if run["segmentation"].get("normalization") != "NNUNET":
+        return image
+    if channels == ["R:percentile", "G:percentile", "B:percentile"]:
+        return colour_scores(image)
+    image = image.clone()
+    for values, channel, (low, high) in zip(image, channels, weights.get("input.windows", torch.empty(0)).tolist()):
+        if low < high and (curve := unit_curve(channel, run["image"]["mapping"])):
+            units = np.interp(values, curve[1], curve[0])
+            exported = units if ":fixed:" in channel else np.floor(units + 0.5)  # CT is exported in whole HU.
+            values[:] = torch.from_numpy(np.interp(exported, [low, high], [-1, 1]))
+    return image
 
 
 def resize(x, size):
@@ -297,6 +326,6 @@ if __name__ == "__main__":
     arguments = parser.parse_args()
     weights, run = load(arguments.network)
     predict = predict_volume if run["image"]["plane"] in ORIENTATIONS else predict_picture
-    result = predict(UNet(weights), run["image"], arguments.files, arguments.mask)
+    result = predict(UNet(weights, run), run["image"], arguments.files, arguments.mask)
     if arguments.probabilities:
         np.savez_compressed(arguments.probabilities, probabilities=result, labels=run["image"]["labels"])

@@ -180,6 +180,13 @@ class PyTorchExampleTest {
     private Path randomWeights(RunSettings run) throws IOException {
         Path weights = folder.resolve("network.safetensors");
         try (Network network = run.uNet().open(1)) {
+            if (run.uNet().hasWindows()) {
+                // The window of the only channel cuts off both ends of the scans' values.
+                float[] values = network.parameters().values();
+                values[values.length - 2] = 20;
+                values[values.length - 1] = 330;
+                network.parameters().assign(values);
+            }
             NetworkFile.of("segmentation", run, network.parameters(), Map.of()).writeTo(weights);
         }
         return weights;

@@ -90,6 +90,7 @@ public final class RunFlags {
             "segmentation.width",
             "segmentation.depth",
             "segmentation.learningRate",
+            "segmentation.normalization",
             "segmentation.augmentation");
 
     private final Map<String, Object> shownDefaults;

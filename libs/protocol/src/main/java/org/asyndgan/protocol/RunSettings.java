@@ -465,7 +465,9 @@ public record RunSettings(
     }
 
     public UNet uNet() {
-        return new UNet(channels(), image.labels().size(), segmentation.width(), segmentation.depth())
+        boolean hasWindows = segmentation.normalization() == UNetNormalization.NNUNET
+                && image.modalities().stream().anyMatch(Modality::hasUnit);
+        return new UNet(channels(), image.labels().size(), segmentation.width(), segmentation.depth(), 0, hasWindows)
                 .forImageSize(image.size());
     }
 
@@ -840,6 +842,10 @@ public record RunSettings(
             int depth,
 
             @Help("Learning rate of the U-Net") double learningRate,
+
+            @Help(
+                    "Intensities that the U-Net sees: the exported ones, normalised by the rules of NNUNET, or those of the GENERATOR")
+            UNetNormalization normalization,
 
             @Help("U-Net augmentation: strong, none, or a list like rotate=15@0.2,gamma=0.25@0.5")
             String augmentation) {

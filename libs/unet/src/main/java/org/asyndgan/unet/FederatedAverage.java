@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.stream.LongStream;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.nn.architecture.UNet;
+import org.asyndgan.nn.kernel.Parameter;
 import org.asyndgan.protocol.RoundNetwork;
 import org.asyndgan.protocol.RoundReply;
 import org.asyndgan.protocol.RunSettings;
@@ -24,6 +25,9 @@ public final class FederatedAverage {
 
     private static final double MAX_SHARE = 1 / 3.0;
     private static final double MAX_SHARE_PER_EQUAL_SHARE = 2;
+
+    /** No step changes the {@link UnitWindows}, but a mean that is repeated after an erasure rounds them differently. */
+    private static final double WINDOW_ROUNDING = 1e-4;
 
     private FederatedAverage() {}
 
@@ -85,8 +89,13 @@ public final class FederatedAverage {
                 .sum();
         FloatTensor change = weights.plus(-1, from.weights());
         return run.uNet().layout().stream()
-                .allMatch(tensor -> change.rows(tensor.offset(), tensor.offset() + tensor.size())
-                                .norm()
-                        <= TOLERANCE * rates * UNet.maxStep(tensor));
+                .allMatch(tensor -> norm(tensor, change)
+                        <= (tensor.name().equals(UNet.WINDOWS)
+                                ? WINDOW_ROUNDING * norm(tensor, from.weights())
+                                : TOLERANCE * rates * UNet.maxStep(tensor)));
+    }
+
+    private static double norm(Parameter tensor, FloatTensor weights) {
+        return weights.rows(tensor.offset(), tensor.offset() + tensor.size()).norm();
     }
 }

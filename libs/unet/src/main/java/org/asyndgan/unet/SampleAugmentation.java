@@ -2,6 +2,7 @@ package org.asyndgan.unet;
 
 import java.util.Arrays;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.SplittableRandom;
@@ -168,6 +169,13 @@ public record SampleAugmentation(Map<Kind, Change> changes) {
                         .entrySet().stream()
                                 .map(entry -> entry.getKey().text() + "=" + entry.getValue())
                                 .collect(Collectors.joining(","));
+    }
+
+    /** Returns this augmentation with its noise multiplied by a factor in (0, 1]. */
+    SampleAugmentation withNoiseTimes(double factor) {
+        Map<Kind, Change> scaled = new HashMap<>(changes);
+        scaled.computeIfPresent(Kind.NOISE, (_, noise) -> new Change(factor * noise.magnitude(), noise.probability()));
+        return new SampleAugmentation(scaled);
     }
 
     /**

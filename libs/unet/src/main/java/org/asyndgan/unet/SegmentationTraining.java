@@ -36,7 +36,7 @@ import org.asyndgan.unet.dice.SegmentationScorer;
  *
  * <p>All U-Nets of a run have the same schedule and, unless they are pre-trained, the same initial weights, so their
  * scores differ only by their training data. The same samples give bit-identical results. Images
- * are [C, H, W] in [-1, 1]. Not thread-safe.
+ * are [C, H, W] in the generator's normalisation, from which the {@link UNetInput} follows. Not thread-safe.
  */
 public final class SegmentationTraining implements AutoCloseable {
 
@@ -102,6 +102,16 @@ public final class SegmentationTraining implements AutoCloseable {
         }
     }
 
+    /**
+     * Returns this share of some weights [P] plus the remaining share of the {@link #initialWeights}. Their windows are
+     * dropped, because a training set that is not trusted may have cut off real tissue.
+     */
+    public static FloatTensor shrunk(RunSettings run, FloatTensor weights, double share) {
+        try (var uNet = new SegmentationTraining(run, List.of())) {
+            return UnitWindows.cleared(weights.times(share).plus(1 - share, uNet.weights()), uNet.parameters());
+        }
+    }
+
     /** Returns the weights in a file, [P], or throws {@link IllegalArgumentException} if they do not fit the run's U-Net. */
     public static FloatTensor weightsIn(NetworkFile file, RunSettings run) {
         try (var uNet = new SegmentationTraining(run, List.of())) {
@@ -117,11 +127,15 @@ public final class SegmentationTraining implements AutoCloseable {
     }
 
     /**
-     * Sets the training samples. The list is not copied, so it may read from disk, but it must be thread-safe.
+     * Sets the training samples, which before the first step also decide the {@link UnitWindows}. The list is not copied, so
+     * it may read from disk, but it must be thread-safe.
      *
      * @throws IllegalArgumentException if it is empty
      */
     public void learnFrom(List<TrainingSample> samples) {
+        if (step == 0) {
+            UnitWindows.measure(run, samples, network.parameters());
+        }
         learnFrom(samples, List.of());
     }
 
@@ -134,29 +148,37 @@ public final class SegmentationTraining implements AutoCloseable {
      */
     public void fineTune(float[] weights, List<TrainingSample> pretraining, List<TrainingSample> samples) {
         if (step == 0) {
-            network.parameters().assign(weights);
+            assign(weights);
         }
         learnFrom(samples, pretraining);
     }
 
     /** Sets the training samples, and others from which each step also takes a batch if they have further classes. */
     void learnFrom(List<TrainingSample> samples, List<TrainingSample> others) {
-        Source own = source(samples);
-        Source rehearsed = others.isEmpty() ? own : source(others);
-        sources = own.classes().containsAll(rehearsed.classes()) ? List.of(own) : List.of(own, rehearsed);
-        trainedOn = LazyList.concat(List.of(others, samples));
-    }
-
-    private Source source(List<TrainingSample> samples) {
         if (samples.isEmpty()) {
             throw new IllegalArgumentException("There are no samples to train the U-Net on");
         }
-        var sequence = new TrainingSequence(run, samples);
+        var own = new TrainingSequence(run, samples);
+        var rehearsed = others.isEmpty() ? own : new TrainingSequence(run, others);
+        openSources(own.classes().containsAll(rehearsed.classes()) ? List.of(own) : List.of(own, rehearsed));
+        trainedOn = LazyList.concat(List.of(others, samples));
+    }
+
+    private void openSources(List<TrainingSequence> sequences) {
+        var input = new UNetInput(run, network.parameters());
         int size = run.segmentation().batchSize();
-        return new Source(
-                sequence.classes(),
-                new Prefetcher<>(sequence::augmented, size),
-                new Prefetcher<>(sequence::forDevice, size));
+        sources = sequences.stream()
+                .map(sequence -> new Source(
+                        sequence,
+                        new Prefetcher<>(position -> sequence.augmented(position, input), size),
+                        new Prefetcher<>(position -> sequence.forDevice(position, input), size)))
+                .toList();
+    }
+
+    /** Other weights may have other windows, so the patches that were prepared ahead are dropped. */
+    private void assign(float[] weights) {
+        network.parameters().assign(weights);
+        openSources(sources.stream().map(Source::sequence).toList());
     }
 
     /**
@@ -207,7 +229,7 @@ public final class SegmentationTraining implements AutoCloseable {
 
     /** Continues at a later step with weights that were trained elsewhere, and validates them like its own. */
     public void advanceTo(long laterStep, float[] weights) {
-        network.parameters().assign(weights);
+        assign(weights);
         long previousStep = step;
         step = laterStep;
         selectWeights(previousStep);
@@ -314,7 +336,7 @@ public final class SegmentationTraining implements AutoCloseable {
             bestStep = saved.state().bestStep();
             bestDice = saved.state().bestDice();
             bestWeights = saved.tensor(BEST_WEIGHTS);
-            network.parameters().assign(saved.tensor(Snapshot.WEIGHTS));
+            assign(saved.tensor(Snapshot.WEIGHTS));
             optimizer.restore(saved.adam(saved.state().optimizerSteps()));
         });
     }
@@ -362,9 +384,9 @@ public final class SegmentationTraining implements AutoCloseable {
         network.close();
     }
 
-    /** The patches of one list of samples, which supplies one batch per step, and the classes that occur in it. */
+    /** The patches of one list of samples, which supplies one batch per step. */
     private record Source(
-            List<Integer> classes, Prefetcher<TrainingSample> hostPatches, Prefetcher<DevicePatch> devicePatches) {}
+            TrainingSequence sequence, Prefetcher<TrainingSample> hostPatches, Prefetcher<DevicePatch> devicePatches) {}
 
     /** The optimiser has taken fewer steps than the schedule if a site has missed a round. */
     record UNetState(long step, long optimizerSteps, long bestStep, double bestDice) {}

@@ -28,12 +28,14 @@ public final class Segmenter {
 
     private final RunSettings run;
     private final int classes;
+    private final UNetInput input;
     private final AveragedPrediction prediction;
 
-    /** Uses a U-Net of this run; the caller closes it. */
+    /** Uses a U-Net of this run, whose weights must not change any more; the caller closes it. */
     public Segmenter(RunSettings run, Network network) {
         this.run = run;
         this.classes = run.image().labels().size();
+        this.input = new UNetInput(run, network.parameters());
         this.prediction = new AveragedPrediction(network, run.image().symmetry().flips());
     }
 
@@ -98,7 +100,8 @@ public final class Segmenter {
             return background(original);
         }
         Box window = BodyWindow.around(body.get(), side, padded);
-        FloatTensor found = new TiledPrediction(prediction, side).of(window.of(padded), progress);
+        FloatTensor found =
+                new TiledPrediction(tile -> prediction.of(input.of(tile)), side).of(window.of(padded), progress);
         return original.mostLikely(
                 classes,
                 k -> frame.inside(window.placed(found.rows(k, k + 1), frame.rows(), frame.columns(), k == 0 ? 1 : 0)));

@@ -3,6 +3,7 @@ package org.asyndgan.unet;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.DoubleConsumer;
+import java.util.function.UnaryOperator;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.imaging.image.Crop;
 
@@ -14,11 +15,11 @@ import org.asyndgan.imaging.image.Crop;
  */
 public final class TiledPrediction {
 
-    private final AveragedPrediction prediction;
+    private final UnaryOperator<FloatTensor> prediction;
     private final int side;
 
-    /** Uses square windows of {@code side} pixels, at least 2. */
-    public TiledPrediction(AveragedPrediction prediction, int side) {
+    /** Uses square windows of {@code side} pixels, at least 2, and a function from a window to its probabilities. */
+    public TiledPrediction(UnaryOperator<FloatTensor> prediction, int side) {
         this.prediction = prediction;
         this.side = side;
     }
@@ -33,14 +34,14 @@ public final class TiledPrediction {
         int height = image.dim(1);
         int width = image.dim(2);
         if (height == side && width == side) {
-            return prediction.of(image);
+            return prediction.apply(image);
         }
         float[] sums = new float[0];
         int classes = 0;
         List<Crop> windows = windows(height, width);
         double done = 0;
         for (Crop window : windows) {
-            FloatTensor found = prediction.of(window.of(image));
+            FloatTensor found = prediction.apply(window.of(image));
             if (classes == 0) {
                 classes = found.dim(0);
                 sums = new float[classes * height * width];

@@ -23,7 +23,7 @@ import org.asyndgan.protocol.RunSettings;
  *
  * <p>A patch is a whole sample, or its {@link BodyWindow}. As in nnU-Net's data loader, a third of them show foreground, class
  * first: a class is sampled uniformly, and then a sample that has it. A rare lesion is thus sampled as often as a common
- * organ. The other samples are reshuffled in each epoch.
+ * organ. The other samples are reshuffled in each epoch. A patch is converted to the {@link UNetInput} before it is augmented.
  */
 final class TrainingSequence {
 
@@ -79,20 +79,20 @@ final class TrainingSequence {
         return classes;
     }
 
-    TrainingSample augmented(long position) {
+    TrainingSample augmented(long position, UNetInput input) {
         SplittableRandom random = seed.at("augment").at(position).random();
-        return augmentation.of(patch(position, random), run.isRgb(), random);
+        return augmentation.withNoiseTimes(input.noiseScale()).of(patch(position, input, random), run.isRgb(), random);
     }
 
-    DevicePatch forDevice(long position) {
+    DevicePatch forDevice(long position, UNetInput input) {
         SplittableRandom random = seed.at("augment").at(position).random();
-        TrainingSample patch = patch(position, random);
+        TrainingSample patch = patch(position, input, random);
         return new DevicePatch(
-                augmentation.forDevice(patch, run.isRgb(), random),
+                augmentation.withNoiseTimes(input.noiseScale()).forDevice(patch, run.isRgb(), random),
                 patch.unlabelled().hosts());
     }
 
-    private TrainingSample patch(long position, SplittableRandom random) {
+    private TrainingSample patch(long position, UNetInput input, SplittableRandom random) {
         TrainingSample patch;
         if (classes.isEmpty()) {
             patch = samples.get(shuffled(position));
@@ -109,7 +109,8 @@ final class TrainingSequence {
         TrainingSample padded = patch.transformed(symmetry::of, symmetry::of).transformed(frame::around, frame::around);
         Box whole = BodyWindow.whole(padded.image());
         Box window = BodyWindow.bodyIn(run, padded.image()).orElse(whole).resized(side, side, whole);
-        return window.equals(whole) ? padded : padded.transformed(window::of, window::of);
+        TrainingSample cropped = window.equals(whole) ? padded : padded.transformed(window::of, window::of);
+        return cropped.withImage(input.of(cropped.image()));
     }
 
     private synchronized int shuffled(long position) {

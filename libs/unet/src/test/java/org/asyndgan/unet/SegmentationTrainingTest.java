@@ -105,9 +105,10 @@ class SegmentationTrainingTest {
         List<TrainingSample> slices = new ArrayList<>(Collections.nCopies(49, new TrainingSample(image, organ)));
         slices.add(new TrainingSample(image, lesion));
         var sequence = new TrainingSequence(run, slices);
+        var input = new UNetInput(run, new LinearNetwork(1, 2, 0, 0).parameters());
 
         List<LabelMap> withLesion = IntStream.range(0, 600)
-                .mapToObj(position -> sequence.augmented(position).labels())
+                .mapToObj(position -> sequence.augmented(position, input).labels())
                 .filter(patch -> patch.histogram()[2] > 0)
                 .toList();
 

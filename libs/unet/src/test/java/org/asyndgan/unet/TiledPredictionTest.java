@@ -26,7 +26,7 @@ class TiledPredictionTest {
             FloatTensor whole = network.forward(image.reshape(1, 1, 13, 21));
 
             FloatTensor probabilities = new TiledPrediction(
-                            new AveragedPrediction(network, Augmentation.NONE.flips()), 8)
+                            new AveragedPrediction(network, Augmentation.NONE.flips())::of, 8)
                     .of(image, done -> {});
             LabelMap tiled = LabelMap.mostLikely(probabilities);
 
@@ -43,7 +43,8 @@ class TiledPredictionTest {
     @Test
     void refusesAnImageSmallerThanAWindow() {
         try (Network network = pointwise(2)) {
-            assertThatThrownBy(() -> new TiledPrediction(new AveragedPrediction(network, Augmentation.NONE.flips()), 8)
+            assertThatThrownBy(() -> new TiledPrediction(
+                                    new AveragedPrediction(network, Augmentation.NONE.flips())::of, 8)
                             .of(FloatTensor.zeros(1, 8, 7), done -> {}))
                     .isInstanceOf(IllegalArgumentException.class)
                     .hasMessageContainingAll("side 7", "size 8");

@@ -168,8 +168,7 @@ public final class RoundCoordinator {
         if (members.keySet().stream().noneMatch(site -> repliesOf(site).isSender())) {
             return withoutFineTuning();
         }
-        FloatTensor shrunk =
-                current.weights().times(SHRUNK_SHARE).plus(1 - SHRUNK_SHARE, SegmentationTraining.initialWeights(run));
+        FloatTensor shrunk = SegmentationTraining.shrunk(run, current.weights(), SHRUNK_SHARE);
         boolean isPoor = hasBegunFrom(shrunk).orElse(result().validation().hasPoorScores());
         return new RoundNetwork(1, current.revision(), isPoor, 0, isPoor ? shrunk : current.weights());
     }

@@ -30,8 +30,13 @@ import org.asyndgan.nn.network.Parameters;
  * @param width feature maps of the topmost level, doubled at every level below
  * @param depth the number of downsampling steps, at least 1
  * @param outerLevels the number of further downsampling steps before the first block
+ * @param hasWindows whether the weights end with the tensor {@link #WINDOWS}
  */
-public record UNet(int inputChannels, int classes, int width, int depth, int outerLevels) implements Architecture {
+public record UNet(int inputChannels, int classes, int width, int depth, int outerLevels, boolean hasWindows)
+        implements Architecture {
+
+    /** A tensor [C, 2] in which the caller keeps an intensity window per channel. It starts at 0, and no step changes it. */
+    public static final String WINDOWS = "input.windows";
 
     private static final int KERNEL = 3;
 
@@ -54,6 +59,11 @@ public record UNet(int inputChannels, int classes, int width, int depth, int out
         }
     }
 
+    /** Creates a U-Net without windows. */
+    public UNet(int inputChannels, int classes, int width, int depth, int outerLevels) {
+        this(inputChannels, classes, width, depth, outerLevels, false);
+    }
+
     /** Creates a U-Net without outer levels. */
     public UNet(int inputChannels, int classes, int width, int depth) {
         this(inputChannels, classes, width, depth, 0);
@@ -65,7 +75,7 @@ public record UNet(int inputChannels, int classes, int width, int depth, int out
         while ((side >> levels) > MAX_INNER_SIDE) {
             levels++;
         }
-        return new UNet(inputChannels, classes, width, depth, levels);
+        return new UNet(inputChannels, classes, width, depth, levels, hasWindows);
     }
 
     /** The power of 2 by which height and width must be divisible. */
@@ -100,6 +110,9 @@ public record UNet(int inputChannels, int classes, int width, int depth, int out
                 ? inner(image).conv("head", classes, 1, 1)
                 : outer(image, outerLevels).conv("head", 4 * classes, 1, 1).pixelShuffle();
         graph.output("logits", logits);
+        if (hasWindows) {
+            graph.parameters().declare(WINDOWS, new Initializer.Constant(0), inputChannels, 2);
+        }
     }
 
     /** Returns features at half the resolution of x. Levels count outwards from 1. */

@@ -21,6 +21,7 @@ import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.unet.FineTuning;
 import org.asyndgan.unet.SegmentationData;
 import org.asyndgan.unet.SegmentationTraining;
+import org.asyndgan.unet.UNetInput;
 
 /**
  * A hostile centre's attacks on the weights that one site sends, within the default policy.
@@ -95,7 +96,8 @@ final class WeightAttacks {
         Frame frame = run.uNetFrame();
         LabelMap labels = frame.around(sample.labels());
         network.parameters().assign(weights.toArray());
-        FloatTensor logits = network.forward(FloatTensor.stack(List.of(frame.around(sample.image()))));
+        FloatTensor input = new UNetInput(run, network.parameters()).of(frame.around(sample.image()));
+        FloatTensor logits = network.forward(FloatTensor.stack(List.of(input)));
         return MarginalLoss.evaluate(
                         logits,
                         IntStream.range(0, labels.size()).map(labels::at).toArray(),
