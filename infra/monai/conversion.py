@@ -4,7 +4,7 @@ import subprocess
 from collections.abc import Sequence
 from pathlib import Path
 
-from datasets import DataSet, InputError, is_converted
+from cases import DataSet, InputError, is_converted
 
 LAUNCHER = Path(__file__).resolve().parents[2] / "asyndgan"
 

@@ -5,7 +5,7 @@ from collections import defaultdict
 import numpy as np
 import torch
 
-from datasets import IGNORED, Case
+from cases import IGNORED, Case
 
 
 class Dice:

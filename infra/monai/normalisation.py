@@ -5,7 +5,7 @@ from collections.abc import Iterable, Sequence
 import numpy as np
 import torch
 
-from datasets import Case
+from cases import Case
 
 VOXELS_PER_CASE = 10_000
 """Each case adds equally many labelled voxels to the statistics of a CT channel."""

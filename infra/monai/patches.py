@@ -8,7 +8,7 @@ import torch
 from monai import transforms
 from monai.data import set_track_meta
 
-from datasets import Case
+from cases import Case
 from plan import Plan
 
 FOREGROUND_SHARE = 1 / 2

@@ -8,7 +8,7 @@ import numpy as np
 import torch
 from torch.nn import functional
 
-from datasets import Case
+from cases import Case
 from normalisation import bounding_box, nonzero_region
 
 WIDTHS = {2: (32, 48, 64, 96), 3: (16, 32, 64)}

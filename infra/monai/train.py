@@ -24,8 +24,8 @@ from pathlib import Path
 try:
     import torch
 
+    from cases import CaseFiles, DataSet, InputError, is_converted
     from conversion import converted
-    from datasets import CaseFiles, DataSet, InputError, is_converted
     from plan import Geometry, Plan
     from yardstick import Scores, Yardstick
 except ModuleNotFoundError as missing:
@@ -45,8 +45,16 @@ class Comparison:
     cache: Path
 
 
+def is_run(folder: Path) -> bool:
+    return (folder / "run.json").exists() and (folder / "data").is_dir()
+
+
+def is_synthetic(folder: Path) -> bool:
+    return (folder / "run.json").exists() and (folder / "dataset.json").exists() and not is_converted(folder)
+
+
 def of_run(run: Path, export: Path | None) -> Comparison:
-    if not ((run / "run.json").exists() and (run / "data").is_dir()):
+    if not is_run(run):
         raise InputError(f"{run} is not the folder of a local run. Name one, or name the real test cases with --test.")
     # A data set with copies of real images stays in withheld.
     own = [folder for folder in (run / "synthetic", run / "withheld") if (folder / "dataset.json").exists()]
@@ -58,9 +66,8 @@ def of_run(run: Path, export: Path | None) -> Comparison:
 
 
 def of_folders(training: Sequence[Path], test: Sequence[Path], options: Sequence[str], scratch: Path) -> Comparison:
-    def is_synthetic(folder: Path) -> bool:
-        return (folder / "run.json").exists() and (folder / "dataset.json").exists() and not is_converted(folder)
-
+    if run := next(filter(is_run, (*training, *test)), None):
+        raise InputError(f"{run} is a run, which has its own test cases. Name only it, and any other data set with --export.")
     if synthetic := next(filter(is_synthetic, test), None):
         raise InputError(f"{synthetic} is synthetic, and so cannot test a network. Name real cases after --test.")
     written = {folder: DataSet(folder) for folder in (*training, *test) if is_synthetic(folder) or is_converted(folder)}
@@ -119,7 +126,7 @@ def parse(arguments: Sequence[str] | None) -> argparse.Namespace:
     parser.add_argument("--label-map", action="append", default=[], help="with --test: as for `asyndgan train`")
     parser.add_argument("--accept", action="append", default=[], help="with --test: as for `asyndgan train`")
     parser.add_argument("--dimensions", type=int, choices=(2, 3), help="trains only this network")
-    parser.add_argument("--steps", type=int, default=1000)
+    parser.add_argument("--steps", type=int, default=800)
     parser.add_argument("--patch", type=int, help="maximum side of a patch; a larger one keeps the resolution of large images")
     parser.add_argument("--seed", type=int, default=1, help="the first seed")
     parser.add_argument("--seeds", type=int, default=1, help="U-Nets per training set")

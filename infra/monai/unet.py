@@ -7,16 +7,18 @@ import torch
 from monai.inferers import sliding_window_inference
 from monai.losses import DiceCELoss
 from monai.networks.nets import UNet
+from torch import nn
 from torch.nn import functional
 
-from datasets import IGNORED, Case, CaseFiles
+from cases import IGNORED, Case, CaseFiles
 from normalisation import Normalisation
 from patches import Patches
 from plan import WIDTHS, Plan, most_likely, resized_image, resized_labels
 
-LEARNING_RATE = 6e-3
+FEATURES = {2: 16, 3: 8}
+LEARNING_RATE = 8e-3
 WARM_UP_STEPS = 20
-STEPS_PER_LINE = 250
+STEPS_PER_LINE = 200
 MIN_PROBABILITY = 1e-12
 
 
@@ -28,10 +30,7 @@ class Segmenter:
         torch.manual_seed(seed)
         self._plan, self._classes = plan, len(training[0].values)
         self._normalisation = Normalisation(channels, (files.read() for files in training))
-        widths = WIDTHS[plan.dimensions]
-        self._network = UNet(
-            plan.dimensions, len(channels), self._classes, widths, (2,) * (len(widths) - 1), num_res_units=1, act="leakyrelu"
-        )
+        self._network = _network(plan.dimensions, len(channels), self._classes)
         self._train(Patches([self._prepared(files.read()) for files in training], plan, seed))
 
     def _prepared(self, case: Case) -> Case:
@@ -70,6 +69,14 @@ class Segmenter:
         classes = torch.zeros_like(case.labels)
         classes[box] = most_likely(probabilities, image.shape[1:])
         return classes
+
+
+def _network(dimensions: int, channels: int, classes: int) -> nn.Module:
+    """MONAI's last level is as wide as its output. With only the classes there it learns slowly, so a classifier follows it."""
+    widths, features = WIDTHS[dimensions], FEATURES[dimensions]
+    strides, norm = (2,) * (len(widths) - 1), ("instance", {"affine": True})
+    unet = UNet(dimensions, channels, features, widths, strides, num_res_units=1, act="leakyrelu", norm=norm)
+    return nn.Sequential(unet, nn.LeakyReLU(), (nn.Conv2d if dimensions == 2 else nn.Conv3d)(features, classes, 1))
 
 
 def as_annotated(logits: torch.Tensor, labels: torch.Tensor, hosts: torch.Tensor) -> torch.Tensor:

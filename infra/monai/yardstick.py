@@ -9,12 +9,12 @@ from pathlib import Path
 import monai
 import numpy as np
 
-from datasets import CaseFiles, digest
+from cases import CaseFiles, digest
 from dice import Dice
 from plan import Plan
 from unet import Segmenter
 
-METHOD = ("datasets", "dice", "normalisation", "patches", "plan", "unet", "yardstick")
+METHOD = ("cases", "dice", "normalisation", "patches", "plan", "unet", "yardstick")
 """The modules that decide a score. A change to one of them outdates the kept scores."""
 
 

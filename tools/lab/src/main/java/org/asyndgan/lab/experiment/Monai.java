@@ -30,7 +30,8 @@ record Monai(List<String> command) {
             + " `micromamba create -y -p ./monai -c conda-forge monai pytorch-cpu nibabel pillow`, and then"
             + " `export MONAI_PYTHON=$PWD/monai/bin/python`.";
 
-    private static final String PYTHON_VARIABLE = "MONAI_PYTHON";
+    /** An environment variable; a system property of this name takes precedence. */
+    static final String PYTHON_VARIABLE = "MONAI_PYTHON";
 
     /** Looks for MONAI in the Python that {@code MONAI_PYTHON} names, or else in {@code python3}. */
     static Optional<Monai> find() {

@@ -25,6 +25,18 @@ class ExperimentsTest {
                 .contains("ADG-702", "--runs", "this build");
     }
 
+    @Test
+    void asksForMonaiBeforeItTrains() {
+        System.setProperty(Monai.PYTHON_VARIABLE, folder.resolve("no-python").toString());
+        try {
+            assertThat(Lab.run(1, "quality", "--data=DATA", "--run=demo", "--runs=" + folder))
+                    .contains("micromamba create", "MONAI_PYTHON", "--seeds 0");
+            assertThat(folder.resolve("demo")).doesNotExist();
+        } finally {
+            System.clearProperty(Monai.PYTHON_VARIABLE);
+        }
+    }
+
     @ParameterizedTest
     @CsvSource({
         "quality --generator-samples=2, need --stages",

@@ -2,6 +2,7 @@ package org.asyndgan.lab.experiment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,7 +19,9 @@ import org.asyndgan.fixture.FakeDenoiser;
 import org.asyndgan.generator.algorithm.dataset.GeneratorFile;
 import org.asyndgan.lab.bench.Squares;
 import org.asyndgan.lab.experiment.StageImages.Stage;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -38,6 +41,18 @@ class FinishedRunTest {
 
     @TempDir
     private static Path folder;
+
+    /** The tests are the same with and without MONAI on the machine, unless they ask for it. */
+    @BeforeEach
+    void hideMonai() {
+        System.setProperty(Monai.PYTHON_VARIABLE, folder.resolve("no-python").toString());
+    }
+
+    @AfterEach
+    void restoreProperties() {
+        System.clearProperty(Monai.PYTHON_VARIABLE);
+        System.clearProperty("org.asyndgan.home");
+    }
 
     @BeforeAll
     static void train() throws IOException {
@@ -60,7 +75,10 @@ class FinishedRunTest {
 
     @Test
     void comparesTheFinalModelWithItsAlternatives() {
-        List<List<String>> rows = rows("quality");
+        String printed = Lab.run(0, "quality", "--runs=" + folder, "--run=r");
+        List<List<String>> rows = Lab.rows(printed);
+
+        assertThat(printed).containsOnlyOnce("micromamba create");
 
         assertThat(rows).extracting(row -> row.get(0)).contains("synthetic", "final", "fedavg", "real-all");
         assertThat(dice(rows, "final")).isGreaterThan(dice(rows, "synthetic"));
@@ -70,6 +88,26 @@ class FinishedRunTest {
                 .filteredOn(cell -> cell.matches("\\d\\.\\d{3}"))
                 .hasSize(6);
         assertThat(folder.resolve("r/baselines/unets/fedavg-seed1.json")).isNotEmptyFile();
+    }
+
+    @Test
+    @Tag("tools")
+    void printsTheRatioOfMonaiBesideOurs() {
+        System.clearProperty(Monai.PYTHON_VARIABLE);
+        System.setProperty("org.asyndgan.home", "../..");
+        boolean isPresent = Monai.find().isPresent();
+        if (!isPresent) {
+            System.out.println("SKIPPED: a test of quality. " + Monai.HOW_TO_INSTALL);
+        }
+        assumeTrue(isPresent);
+
+        List<List<String>> rows = rows("quality");
+
+        assertThat(rows.get(rows.size() - 2)).startsWith("r", "our U-Net");
+        assertThat(rows.getLast()).hasSize(6).startsWith("r", "MONAI 2-D");
+        // The squares differ from their background by four times the noise.
+        assertThat(Double.parseDouble(rows.getLast().get(3))).isGreaterThan(0.95);
+        assertThat(Double.parseDouble(rows.getLast().get(2))).isGreaterThan(0.5);
     }
 
     @Test

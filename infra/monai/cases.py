@@ -66,7 +66,8 @@ class CaseFiles:
         try:
             if path.suffix == ".png":
                 with Image.open(path) as picture:
-                    return torch.from_numpy(np.atleast_3d(picture).astype(np.float32)).permute(2, 0, 1)[:, None], (1, 1, 1)
+                    pixels = np.atleast_3d(np.array(picture, np.float32))
+                return torch.from_numpy(pixels).permute(2, 0, 1)[:, None], (1, 1, 1)
             volume = Nifti1Image.from_filename(path)
             if self.orientation:
                 volume = as_closest_canonical(volume).as_reoriented(
@@ -132,7 +133,7 @@ class DataSet:
         images = [self.folder / f"images{split}" / f"{name}_{c:04d}{self.ending}" for c in range(len(self.channels))]
         # A synthetic colour picture has all its channels in one file.
         is_colour = self.channels == ("R", "G", "B") and not images[1].exists()
-        hosts = dict(map(int, pair.split("=")) for pair in unlabelled.split())
+        hosts = {int(k): int(host) for k, host in (pair.split("=") for pair in unlabelled.split())}
         return CaseFiles(
             tuple(images[:1] if is_colour else images),
             self.folder / ("labelsPartial" if hosts else f"labels{split}") / (name + self.ending),
