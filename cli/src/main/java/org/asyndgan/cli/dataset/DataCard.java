@@ -23,7 +23,7 @@ import org.asyndgan.unet.UNetScore;
 /**
  * The data card of a synthetic data set: contents, scores, privacy and limits of use.
  *
- * <p>It is read outside the federation, so it has no real intensity, and names only the sites for which the data set is poor. All text that it does not itself contain passes through
+ * <p>It is read outside the federation, so it names no site. All text that it does not itself contain passes through
  * {@link Markdown#text}.
  *
  * @param first any sample of the data set
@@ -88,7 +88,7 @@ public record DataCard(
         return String.join(
                 "\n\n",
                 "# Synthetic data set of the run " + Markdown.text(run.name()),
-                Markdown.text(validation.text()),
+                Markdown.text(validation.anonymousText()),
                 summary(),
                 section("Contents", contents()),
                 section("Sites", sites()),

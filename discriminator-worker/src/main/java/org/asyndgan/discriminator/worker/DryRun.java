@@ -326,7 +326,7 @@ final class DryRun {
                         + PatientMinimum.COUNT + " patients. Its test patients are among them.\n"
                         + "It would also say, once and with YES OR NO, whether the synthetic intensities of any class differ clearly from those of at least "
                         + PatientMinimum.COUNT
-                        + " of its patients. It would send neither the class nor a value. If the data set is poor for this site, its data card names the site.\n";
+                        + " of its patients. It would send neither the class nor a value. The centre learns whether the data set is poor for this site.\n";
         if (!properties.sendWeights()) {
             return scores + "It would send no weights. With --send-weights it would also fine-tune the model.";
         }

@@ -1,5 +1,6 @@
 package org.asyndgan.segmentation.algorithm;
 
+import java.util.function.Function;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -127,12 +128,24 @@ public record DatasetValidation(Map<String, SiteScore> scores, Map<String, Inten
 
     /** States the verdict and its evidence, and names the sites for which the data set is poor. It has no real intensity. */
     public String text() {
+        return text(names -> (names.size() == 1 ? "site " : "sites ") + String.join(", ", names));
+    }
+
+    /** Like {@link #text()}, but only counts those sites, for readers outside the federation. */
+    public String anonymousText() {
+        return text(names -> names.size() + (names.size() == 1 ? " site" : " sites"));
+    }
+
+    private String text(Function<List<String>, String> naming) {
+        String reasons = reason(naming, lowSites(), "its U-Net has less than " + MIN_RATIO + " of the Dice from own images")
+                + reason(naming, mismatchedSites(), "the intensities of at least one class differ clearly from the real ones");
+        String dissent = poorSites().isEmpty() ? "" : " It is reported as POOR for " + poorShare() + "." + reasons;
         return switch (verdict()) {
-            case POOR -> "The data set is POOR: " + whyPoor() + reasons() + " Do not train on it alone.";
+            case POOR -> "The data set is POOR: " + whyPoor() + reasons + " Do not train on it alone.";
             case VALIDATED ->
-                "The sites have validated the data set: " + evidence(usefulOnTestPatients()) + dissent()
+                "The sites have validated the data set: " + evidence(usefulOnTestPatients()) + dissent
                         + unscoredClasses();
-            case UNVALIDATED -> "The data set is UNVALIDATED: " + whyUnvalidated() + dissent();
+            case UNVALIDATED -> "The data set is UNVALIDATED: " + whyUnvalidated() + dissent;
         };
     }
 
@@ -175,25 +188,14 @@ public record DatasetValidation(Map<String, SiteScore> scores, Map<String, Inten
                         : " Too few sites agree on a verdict.");
     }
 
-    private String dissent() {
-        return poorSites().isEmpty() ? "" : " It is reported as POOR for " + poorShare() + "." + reasons();
-    }
-
     private String poorShare() {
         return voters() == 1
                 ? "the only site that judged it"
                 : poorSites().size() + " of the " + voters() + " sites that judged it";
     }
 
-    private String reasons() {
-        return reason(lowSites(), "its U-Net has less than " + MIN_RATIO + " of the Dice from own images")
-                + reason(mismatchedSites(), "the intensities of at least one class differ clearly from the real ones");
-    }
-
-    private static String reason(List<String> names, String what) {
-        return names.isEmpty()
-                ? ""
-                : " At " + (names.size() == 1 ? "site " : "sites ") + String.join(", ", names) + ", " + what + ".";
+    private static String reason(Function<List<String>, String> naming, List<String> names, String what) {
+        return names.isEmpty() ? "" : " At " + naming.apply(names) + ", " + what + ".";
     }
 
     private String unscoredClasses() {
