@@ -148,8 +148,9 @@ class LocalRunIT {
         }
         assertThat(SyntheticFolder.of(first.path()).path().resolve("README.md"))
                 .content()
-                .contains("is POOR", "At sites mercy, north, the intensities")
-                .doesNotContain("in the real ones");
+                .contains("is POOR", "At 2 sites, the intensities")
+                .doesNotContain("in the real ones", "mercy");
+        assertThat(first.report()).content().contains("At sites mercy, north, the intensities");
     }
 
     @Test

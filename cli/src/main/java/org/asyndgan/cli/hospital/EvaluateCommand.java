@@ -25,6 +25,7 @@ import org.asyndgan.cli.progress.LogFile;
 import org.asyndgan.cli.progress.Screen;
 import org.asyndgan.cli.report.HealthyPatients;
 import org.asyndgan.cli.report.Html;
+import org.asyndgan.cli.report.IntensityTable;
 import org.asyndgan.cli.report.PredictionExamples;
 import org.asyndgan.cli.report.RunReport;
 import org.asyndgan.cli.report.TypicalImages;
@@ -154,6 +155,8 @@ public final class EvaluateCommand implements Runnable {
                         trainingSites(dataset.run(), settings, images),
                         cache.path().resolve("copies"),
                         screen);
+                var intensities = IntensityTable.ofWhole(settings.run(), settings.siteFolders(), samples);
+                intensities.lines().forEach(screen::note);
                 var comparison = new Comparison(settings, cache, real);
                 model.ifPresent(comparison::startFrom);
                 List<UNetScore> scores = new ArrayList<>();
@@ -166,8 +169,10 @@ public final class EvaluateCommand implements Runnable {
                                     start,
                                     scores)
                             .withAlarms(alarms(settings.run().segmentation().steps()))
+                            .withAlarms(intensities.alarms())
                             .withAlarms(copies.alarms());
-                    String pictures = TypicalImages.html(real.training(), samples, settings.run())
+                    String pictures = intensities.html()
+                            + TypicalImages.html(real.training(), samples, settings.run())
                             + Html.note(copies.description());
                     show(
                             report,

@@ -828,7 +828,7 @@ public record RunSettings(
             @Help("Number of U-Net training steps") long steps,
 
             @Help(
-                    "Number of rounds in which the sites that agree fine-tune the U-Net. With 0 it is not sent to the sites at all, and the data set stays unvalidated")
+                    "Number of rounds in which the sites that agree fine-tune the U-Net. With 0 it is not sent to the sites at all, and no site scores the data set")
             int rounds,
 
             @Help("Number of samples per U-Net training step")
