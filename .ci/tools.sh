@@ -24,6 +24,20 @@ install_pytorch() {
         || { echo "SKIPPED: the tests that need PyTorch and nibabel, which could not be installed"; return 1; }
 }
 
+# Sets MONAI_PYTHON, unless it is set, to an environment that also has ruff and mypy.
+export MONAI_PYTHON=${MONAI_PYTHON:-$logs/monai/bin/python}
+install_monai() {
+    [ -x "$MONAI_PYTHON" ] \
+        || micromamba create -y -q -p "$logs/monai" -c conda-forge monai pytorch-cpu nibabel pillow ruff mypy >>"$logs/monai.log" 2>&1 \
+        || { echo "SKIPPED: the tests that need MONAI, which could not be installed"; return 1; }
+}
+
+check_monai() {
+    [ -x "$MONAI_PYTHON" ] || return 0
+    (cd infra/monai && "$MONAI_PYTHON" -m ruff check --no-cache && "$MONAI_PYTHON" -m ruff format --check --no-cache \
+        && "$MONAI_PYTHON" -m mypy --cache-dir "$logs/mypy" && "$MONAI_PYTHON" -m unittest)
+}
+
 has_docker() { docker info >/dev/null 2>&1; }
 
 start_docker() {

@@ -45,7 +45,8 @@ jobs:
         with: {distribution: temurin, java-version: 25, cache: maven}
       - uses: actions/setup-node@v4
         with: {node-version: 26}
-      - run: sudo /usr/bin/python3 -m pip install --break-system-packages --ignore-installed torch nibabel pillow
+      - run: sudo /usr/bin/python3 -m pip install --break-system-packages --ignore-installed torch nibabel pillow monai ruff mypy
       - run: .ci/release archives tests
+        env: {MONAI_PYTHON: /usr/bin/python3}
       - uses: actions/upload-artifact@v4
         with: {name: archives, path: cli/target/asyndgan-*.tar.gz*}

@@ -73,8 +73,8 @@ public record DataCard(
             "\n\nWarning: too few patients were fully annotated, so the masks combine the"
                     + " structures of different patients, or show them only in part.";
     private static final String STYLE_CHECK =
-            " Each site with a denoiser has tested with a small U-Net that its denoiser's images show their masks. Where that"
-                    + " could not be measured, the site only required a minimum of training, so look at the images.";
+            " Each site with a denoiser has checked that it has learnt what the site's images look like for a given mask. That"
+                    + " check can pass misshapen anatomy, so look at the images.";
 
     private static final String PROHIBITED = """
             - Diagnosis, treatment, or any decision about a person.

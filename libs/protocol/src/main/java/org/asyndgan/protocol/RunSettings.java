@@ -716,7 +716,7 @@ public record RunSettings(
             long siteSteps,
 
             @Help(
-                    "Skips the sites' check that their denoisers' images show their masks. The data set may then be useless, so this is for trying out a set-up with few steps. Except in a local run, each site must allow it")
+                    "Skips the sites' check that their denoisers have learnt their styles. The data set may then be useless, so this is for trying out a set-up with few steps. Except in a local run, each site must allow it")
             boolean unchecked,
 
             @Help(

@@ -68,7 +68,7 @@ public record SampleOrigin(
         }
         if (denoisers > 0 && denoisers < sites()) {
             warnings.add("Warning: the draft has learnt the styles of only " + denoisers + " of the " + sites()
-                    + " sites. The others joined too late or gave no denoiser, for example because its images did not show their masks."
+                    + " sites. The others joined too late or gave no denoiser, for example because it had not learnt the site's style."
                     + " The data set has no cases in their styles, so it may suit them less.");
         }
         IntStream.range(0, run.classes())

@@ -58,7 +58,7 @@ public record DatasetValidation(Map<String, SiteScore> scores, Map<String, Inten
     /** Whether the data set has passed for every class, and at every site that has scored it. */
     public boolean isValidated() {
         return verdict() == Verdict.VALIDATED
-                && dissent().isEmpty()
+                && poorSites().isEmpty()
                 && unscoredClasses().isEmpty();
     }
 

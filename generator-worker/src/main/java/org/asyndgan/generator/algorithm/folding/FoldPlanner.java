@@ -123,7 +123,7 @@ public final class FoldPlanner {
             throw new CodedException(
                     ErrorCode.NO_DENOISER,
                     "The run learns its draft from the sites' denoisers, but no site has one. A site has none if it has"
-                            + " too few patients, withholds it, or finds that it has memorised images or that its images do not show their masks."
+                            + " too few patients, withholds it, or finds that it has memorised images or has not learnt the site's style."
                             + " Each site's page and log give the reason. If a site that has declined or failed joins after all, restart the generator."
                             + " Otherwise start a new run with more patients, with more --draft-site-steps if you had lowered them,"
                             + " or with --preset paper, which needs no denoiser. To try out a set-up with useless images, add --draft-unchecked.");
