@@ -1,11 +1,11 @@
 package org.asyndgan.segmentation.algorithm;
 
-import java.util.function.Function;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 import org.asyndgan.imaging.intensity.IntensityVerdict;
@@ -137,8 +137,12 @@ public record DatasetValidation(Map<String, SiteScore> scores, Map<String, Inten
     }
 
     private String text(Function<List<String>, String> naming) {
-        String reasons = reason(naming, lowSites(), "its U-Net has less than " + MIN_RATIO + " of the Dice from own images")
-                + reason(naming, mismatchedSites(), "the intensities of at least one class differ clearly from the real ones");
+        String reasons =
+                reason(naming, lowSites(), "its U-Net has less than " + MIN_RATIO + " of the Dice from own images")
+                        + reason(
+                                naming,
+                                mismatchedSites(),
+                                "the intensities of at least one class differ clearly from the real ones");
         String dissent = poorSites().isEmpty() ? "" : " It is reported as POOR for " + poorShare() + "." + reasons;
         return switch (verdict()) {
             case POOR -> "The data set is POOR: " + whyPoor() + reasons + " Do not train on it alone.";

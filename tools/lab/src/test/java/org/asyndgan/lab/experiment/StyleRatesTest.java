@@ -144,11 +144,8 @@ class StyleRatesTest {
         List<String> labelMap = dataset.equals("brain_lgg") ? List.of("128=0") : List.of();
         SiteFolder all = site(DatasetFolder.open(root).with(LabelMapping.parse(labelMap)), siteSuffix);
         List<CaseFiles> cases = all.cases(Split.TRAIN);
-        List<String> chosen = cases.stream()
-                .map(CaseFiles::group)
-                .distinct()
-                .limit(patients)
-                .toList();
+        List<String> chosen =
+                cases.stream().map(CaseFiles::group).distinct().limit(patients).toList();
         SiteFolder site = all.withCases(
                 cases.stream().filter(one -> chosen.contains(one.group())).toList());
         return plan(Preset.DEFAULT, new DatasetFolder(root, List.of(site)), site);
