@@ -4,35 +4,42 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.SplittableRandom;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.LazyList;
 import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.nn.diffusion.Diffusion;
 import org.asyndgan.nn.diffusion.NoiseSchedule;
 
 /**
  * Measures whether a denoiser has learnt what the site's images look like for a given mask.
  *
- * <p>Each half D predicts labelled slices x of the other half's patients from their masks and context alone. The prediction is
- * the sampler's first step without its noise, D(μ) at the highest level, where μ is the flat image of the site's mean
- * intensities. That step chooses an image's layout, so a denoiser that predicts no better than μ generates clouds.
+ * <p>The sampler chooses an image's layout at its highest noise levels, so a denoiser that predicts poorly there generates
+ * clouds. Each half D therefore predicts labelled slices x of the other half's patients, and is compared with a reference r:
  *
- * <pre>explained = 1 − Σ |D(μ) − x|² / Σ |μ − x|²</pre>
+ * <pre>gain = 1 − Σ |D − x|² / Σ |r − x|²</pre>
  *
- * <p>The sums run over the slices, and |·|² is the mean square in the known pixels of a region. This share of the variance is
- * at most 1, and at most 0 if nothing has been learnt that holds for other patients. It depends on neither chance nor guidance.
+ * <p>The sums run over the slices, and |·|² is the mean square in the known pixels of a region. The gain is at most 1, and at
+ * most 0 if nothing has been learnt that holds for other patients. It does not depend on the run's guidance.
  *
- * @param nearLabels the share in and around the labelled structures. It stays low if the denoiser ignores the masks
- * @param overall the mean of that and of the whole slices' share. The latter alone would fail surroundings that are only texture
+ * <p>One of two predictions must gain enough, because each underrates some usable denoisers.
+ *
+ * @param fromMasks of D(μ) at the highest noise level, over the flat image μ of the site's mean intensities. It is low if the
+ *     contrasts vary much between patients
+ * @param fromNoise of D(x + 3 n), over the pre-trained network's answer. It is low if the structures are so large that any
+ *     network sees them through that noise
  */
-public record StyleCheck(double nearLabels, double overall) {
+public record StyleCheck(Gain fromMasks, Gain fromNoise) {
 
-    /** For both shares. docs/experiments.md has its error rates. */
-    private static final double MIN_EXPLAINED = 0.25;
+    /** For every gain. docs/experiments.md has its error rates. */
+    private static final double MIN_GAIN = 0.25;
 
     /** The start is public, so the change of a few steps might be inverted into the images from which it came. */
     private static final long MIN_STEPS = 12;
+
+    private static final float SIGMA = 3;
 
     /** About the number of slices per half, unless it has more patients. */
     private static final int SLICES = 40;
@@ -40,37 +47,34 @@ public record StyleCheck(double nearLabels, double overall) {
     /** How many pixels of the draft around a label count as near it. */
     private static final int REACH = 3;
 
-    /** Both shares are NaN if no known pixel varies. Without any label that the denoiser has learnt, both are that of the whole slices. */
+    /** The gains are NaN if no known pixel varies. */
     public static StyleCheck of(PatientSplit split, SliceDenoiser denoiser) {
-        List<Errors> ofPredictions = new ArrayList<>();
-        List<Errors> ofMeans = new ArrayList<>();
+        var random = new SplittableRandom(1);
+        var fromMasks = new Comparison(new ArrayList<>(), new ArrayList<>());
+        var fromNoise = new Comparison(new ArrayList<>(), new ArrayList<>());
         for (int half = 0; half < PatientSplit.HALVES; half++) {
+            SliceDenoiser own = denoiser.half(half);
             List<DraftSlice> unseen = LazyList.concat(ReconstructionAttack.targets(
                     SliceKind.LABELLED, denoiser.slices(), split.halves().get(1 - half), SLICES));
             for (List<DraftSlice> real : LazyList.partition(unseen, DenoiserData.BATCH_SIZE)) {
                 FloatTensor flat = denoiser.meanImages(real);
-                ofPredictions.addAll(errors(denoiser, real, predict(denoiser.half(half), real, flat)));
-                ofMeans.addAll(errors(denoiser, real, flat));
+                FloatTensor noisy = DraftSlice.images(real).plus(SIGMA, Diffusion.noise(random, flat.shape()));
+                FloatTensor predicted = denoised(own, real, flat, NoiseSchedule.DEFAULT.sigma(0));
+                fromMasks.add(errors(own, real, predicted), errors(own, real, flat));
+                FloatTensor restored = denoised(own, real, noisy, SIGMA);
+                FloatTensor ofPretrained = denoised(own.untrained(), real, noisy, SIGMA);
+                fromNoise.add(errors(own, real, restored), errors(own, real, ofPretrained));
             }
         }
-        double whole = explained(ofPredictions, ofMeans, Errors::whole);
-        double near = explained(ofPredictions, ofMeans, Errors::nearLabels);
-        return Double.isNaN(near) ? new StyleCheck(whole, whole) : new StyleCheck(near, (near + whole) / 2);
+        return new StyleCheck(fromMasks.gain(), fromNoise.gain());
     }
 
-    private static FloatTensor predict(SliceDenoiser half, List<DraftSlice> real, FloatTensor flat) {
+    private static FloatTensor denoised(SliceDenoiser by, List<DraftSlice> real, FloatTensor images, float sigma) {
         float[] sigmas = new float[real.size()];
-        Arrays.fill(sigmas, NoiseSchedule.DEFAULT.sigma(0));
+        Arrays.fill(sigmas, sigma);
         List<DraftSlice> inputs =
-                new LazyList<>(real.size(), row -> real.get(row).withImage(flat.row(row)));
-        return half.denoise(inputs, sigmas).clipped();
-    }
-
-    private static double explained(List<Errors> ofPredictions, List<Errors> ofMeans, ToDoubleFunction<Errors> region) {
-        double variance = ofMeans.stream().mapToDouble(region).sum();
-        return variance == 0
-                ? Double.NaN
-                : 1 - ofPredictions.stream().mapToDouble(region).sum() / variance;
+                new LazyList<>(real.size(), row -> real.get(row).withImage(images.row(row)));
+        return by.denoise(inputs, sigmas).clipped();
     }
 
     private static List<Errors> errors(SliceDenoiser denoiser, List<DraftSlice> real, FloatTensor images) {
@@ -99,9 +103,9 @@ public record StyleCheck(double nearLabels, double overall) {
         return isNear;
     }
 
-    /** Whether both shares reach the limit. The first steps never pass. */
+    /** Whether either prediction gains enough. The first steps never pass. */
     public boolean passes(long keptStep) {
-        return keptStep >= MIN_STEPS && nearLabels >= MIN_EXPLAINED && overall >= MIN_EXPLAINED;
+        return keptStep >= MIN_STEPS && (fromMasks.suffices() || fromNoise.suffices());
     }
 
     StyleVerdict verdict(long keptStep) {
@@ -112,16 +116,55 @@ public record StyleCheck(double nearLabels, double overall) {
         if (keptStep < MIN_STEPS) {
             return "Weights from fewer than " + MIN_STEPS + " steps are never used, whatever their images show.";
         }
-        if (Double.isNaN(overall)) {
+        if (Double.isNaN(fromMasks.overall())) {
             return "Its style could not be measured, because the site's slices are blank or not annotated.";
         }
         return String.format(
                 Locale.ROOT,
-                "From their masks alone, each half predicts the other half's images with an explained variance of %.2f near the"
-                        + " labels, and %.2f overall (at least %.2f needed for both).",
-                nearLabels,
-                overall,
-                MIN_EXPLAINED);
+                "In predicting the other half's images, each half gains %s from their masks alone, and %s from strong noise"
+                        + " (one pair must reach %.2f).",
+                fromMasks,
+                fromNoise,
+                MIN_GAIN);
+    }
+
+    /**
+     * The share of the reference's error that a prediction removes.
+     *
+     * @param nearLabels in and around the labelled structures, or in the whole slices if there are none. It stays low if the
+     *     denoiser ignores the masks
+     * @param overall the mean of that and of the whole slices' gain. The latter alone would fail surroundings that are only texture
+     */
+    public record Gain(double nearLabels, double overall) {
+
+        boolean suffices() {
+            return nearLabels >= MIN_GAIN && overall >= MIN_GAIN;
+        }
+
+        @Override
+        public String toString() {
+            return String.format(Locale.ROOT, "%.2f near the labels and %.2f overall", nearLabels, overall);
+        }
+    }
+
+    private record Comparison(List<Errors> ofPredictions, List<Errors> ofReferences) {
+
+        void add(List<Errors> predictions, List<Errors> references) {
+            ofPredictions.addAll(predictions);
+            ofReferences.addAll(references);
+        }
+
+        Gain gain() {
+            double whole = gainIn(Errors::whole);
+            double near = gainIn(Errors::nearLabels);
+            return Double.isNaN(near) ? new Gain(whole, whole) : new Gain(near, (near + whole) / 2);
+        }
+
+        private double gainIn(ToDoubleFunction<Errors> region) {
+            double left = ofPredictions.stream().mapToDouble(region).sum();
+            double before = ofReferences.stream().mapToDouble(region).sum();
+            return before == 0 ? Double.NaN : 1 - left / before;
+        }
     }
 
     /** The mean squared errors of one slice; 0 for a region without known pixels. */

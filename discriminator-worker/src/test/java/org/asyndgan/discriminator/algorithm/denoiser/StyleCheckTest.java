@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.function.UnaryOperator;
 import org.asyndgan.base.FloatTensor;
+import org.asyndgan.discriminator.algorithm.denoiser.StyleCheck.Gain;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.image.Unlabelled;
@@ -51,7 +52,7 @@ class StyleCheckTest {
 
     @Test
     void failsWhereTheLabelledStructuresLookDifferent() {
-        assertThat(checkAt(StyleCheckTest::darkened).nearLabels()).isNegative();
+        assertThat(checkAt(StyleCheckTest::darkened).passes(STEPS)).isFalse();
     }
 
     @Test
@@ -59,13 +60,13 @@ class StyleCheckTest {
         StyleCheck check = checkAt(one -> one.withImage(FloatTensor.generate(
                 p -> one.image().at((p + SIDE / 2) % SIDE + p / SIDE * SIDE), 1, SIDE, SIDE)));
 
-        assertThat(check.nearLabels()).isNegative();
+        assertThat(check.passes(STEPS)).isFalse();
     }
 
     @Test
     void ignoresTheErrorsInUnknownPixels() {
-        StyleCheck ofBright = checkAt(StyleCheckTest::withUnknownRectangle);
-        StyleCheck ofDark = checkAt(one -> withUnknownRectangle(darkened(one)));
+        Gain ofBright = checkAt(StyleCheckTest::withUnknownRectangle).fromMasks();
+        Gain ofDark = checkAt(one -> withUnknownRectangle(darkened(one))).fromMasks();
 
         // The pictures decide the halves, so those differ slightly.
         assertThat(ofDark.nearLabels()).isCloseTo(ofBright.nearLabels(), within(0.02));
@@ -84,7 +85,8 @@ class StyleCheckTest {
     void judgesTheWholeSlicesIfNoneHasALabel() {
         StyleCheck check = checkAt(one -> new TrainingSample(one.image(), LabelMap.generate(SIDE, SIDE, 2, _ -> 0)));
 
-        assertThat(check.nearLabels()).isFinite().isEqualTo(check.overall());
+        Gain gain = check.fromMasks();
+        assertThat(gain.nearLabels()).isFinite().isEqualTo(gain.overall());
     }
 
     @Test
@@ -99,9 +101,12 @@ class StyleCheckTest {
 
     @ParameterizedTest
     @CsvSource({"0.25, 0.25, 12, true", "0.24, 0.5, 1000, false", "0.4, 0.24, 1000, false", "0.9, 0.9, 11, false"})
-    void needsBothSharesAndTwelveSteps(double nearLabels, double overall, long keptStep, boolean passes) {
-        assertThat(new StyleCheck(nearLabels, overall).verdict(keptStep).passes())
-                .isEqualTo(passes);
+    void needsEitherPairOfGainsAndTwelveSteps(double nearLabels, double overall, long keptStep, boolean passes) {
+        var gain = new Gain(nearLabels, overall);
+        var none = new Gain(0, 0);
+
+        assertThat(new StyleCheck(gain, none).verdict(keptStep).passes()).isEqualTo(passes);
+        assertThat(new StyleCheck(none, gain).verdict(keptStep).passes()).isEqualTo(passes);
     }
 
     private static TrainingSample darkened(TrainingSample one) {

@@ -7,7 +7,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
@@ -113,8 +112,7 @@ class StyleRatesTest {
             if (check.passes(step)) {
                 passed.add(name);
             }
-            IO.println(String.format(
-                    Locale.ROOT, "%s: %.2f near the labels, %.2f overall", name, check.nearLabels(), check.overall()));
+            IO.println(name + ": " + check);
             writeImages(Path.of("target", "style", name + ".png"), plan.run(), denoiser);
         });
     }
