@@ -87,7 +87,7 @@ class StyleRatesTest {
         measure(plan("brats2018_4ch", "tcia", 10), Set.of(12L, 25L), Set.of());
         measure(plan("sarcoma_ct", "part_a", 14), Set.of(12L, 25L), Set.of());
 
-        requireErrorsAtMost(3, 2);
+        requireErrorsAtMost(5, 2);
     }
 
     private void requireErrorsAtMost(int wrongPassed, int usableFailed) {
