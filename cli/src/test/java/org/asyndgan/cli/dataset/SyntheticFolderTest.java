@@ -92,10 +92,10 @@ class SyntheticFolderTest {
         SyntheticFolder folder =
                 written(PICTURES.with(Map.of("image.sourceSize", 32, "image.channels", List.of("DAPI", "GFP"))), 1);
 
-        // Bilinear: the third pixel lies 1/8 of the way from 0 to 128.
+        // As in Pillow's cubic enlargement of a white image that begins with 0 and 128.
         assertThat(pixels(folder, "imagesTr/synthetic_00001_0000.png"))
                 .hasSize(32 * 32)
-                .startsWith(0, 0, 16);
+                .startsWith(0, 0, 0, 12, 51);
         assertThat(pixels(folder, "imagesTr/synthetic_00001_0001.png")).containsOnly(255);
         int[] labels = pixels(folder, "labelsTr/synthetic_00001.png");
         assertThat(labels).startsWith(0, 0, 0, 0, 1, 1, 1, 1, 2);
