@@ -53,10 +53,9 @@ record Calibration(double copyThreshold, double resemblanceThreshold, double mat
     /**
      * The correlation from which one whole image pauses a run. Images for a patient's own mask come closer than strangers
      * do, and a denoiser that has stayed below the {@link #copyThreshold} in its check then gives thousands of answers.
-     * Some of those match a nearly empty real image by chance, as in a {@linkplain #datasetThreshold data set}.
      */
-    double pauseThreshold(int content) {
-        return Math.max(MATCH, datasetThreshold(content));
+    double pauseThreshold() {
+        return Math.max(MATCH, copyThreshold);
     }
 
     /**

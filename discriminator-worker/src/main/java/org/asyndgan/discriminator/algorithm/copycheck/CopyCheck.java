@@ -140,10 +140,10 @@ public final class CopyCheck {
             for (Finding finding : row) {
                 if (finding.closest().correlation() > closest) {
                     closest = finding.closest().correlation();
-                    threshold = finding.threshold(finding.closest());
+                    threshold = finding.threshold();
                 }
                 Optional<CopyAlarm> copy =
-                        finding.countsAsWhole() ? finding.copyFrom(finding::threshold) : testMatchRate(finding);
+                        finding.countsAsWhole() ? finding.copyFrom(finding.threshold()) : testMatchRate(finding);
                 copy.or(() -> batch.isDraft ? Optional.empty() : testConvergence(finding))
                         .ifPresent(raised::add);
             }

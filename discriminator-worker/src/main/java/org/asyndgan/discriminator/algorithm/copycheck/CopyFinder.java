@@ -9,7 +9,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.asyndgan.base.EvenlySpaced;
@@ -27,7 +26,7 @@ import org.asyndgan.protocol.RunSettings;
 /** A site's real images at one size, with what unrelated patients reach at that size. Immutable. */
 public final class CopyFinder {
 
-    /** The correlation from which a whole image is a copy, whatever any calibration finds. Only a nearly empty image needs more. */
+    /** The correlation from which a whole image is a copy, whatever any calibration finds. Only a nearly empty image of a data set needs more. */
     public static final double MAX_THRESHOLD = 0.9;
 
     private static final int MAX_CALIBRATION_IMAGES = 256;
@@ -191,26 +190,32 @@ public final class CopyFinder {
         }
 
         /** The correlation from which the image counts during a run: as a copy if it is whole, and otherwise as a match. */
-        double threshold(Match match) {
+        double threshold() {
             if (isAverage) {
-                return Math.max(MAX_THRESHOLD, calibration().pauseThreshold(match.content()));
+                return MAX_THRESHOLD;
             }
-            return countsAsWhole() ? calibration().pauseThreshold(match.content()) : Calibration.MATCH;
+            return countsAsWhole() ? calibration().pauseThreshold() : Calibration.MATCH;
         }
 
         Optional<CopyAlarm> wholeCopy() {
-            return copyFrom(_ -> calibration().copyThreshold());
+            return copyFrom(calibration().copyThreshold());
         }
 
         Optional<CopyAlarm> datasetCopy() {
-            return copyFrom(match -> calibration().datasetThreshold(match.content()));
+            return matches.stream()
+                    .filter(match -> match.correlation() >= datasetThreshold(match))
+                    .max(Comparator.comparingDouble(Match::correlation))
+                    .map(match -> alarm(Kind.COPY, match, datasetThreshold(match)));
         }
 
-        Optional<CopyAlarm> copyFrom(ToDoubleFunction<Match> threshold) {
-            return matches.stream()
-                    .filter(match -> match.correlation() >= threshold.applyAsDouble(match))
-                    .max(Comparator.comparingDouble(Match::correlation))
-                    .map(match -> alarm(Kind.COPY, match, threshold.applyAsDouble(match)));
+        private double datasetThreshold(Match match) {
+            return calibration().datasetThreshold(match.content());
+        }
+
+        Optional<CopyAlarm> copyFrom(double threshold) {
+            return closest().correlation() >= threshold
+                    ? Optional.of(alarm(Kind.COPY, closest(), threshold))
+                    : Optional.empty();
         }
 
         CopyAlarm alarm(Kind kind, Match match, double threshold) {

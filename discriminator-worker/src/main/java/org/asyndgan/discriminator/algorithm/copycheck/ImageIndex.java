@@ -18,8 +18,10 @@ import org.asyndgan.base.Parallel;
 import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
 import org.asyndgan.imaging.dataset.Augmentation;
 import org.asyndgan.imaging.dataset.TrainingSample;
+import org.asyndgan.imaging.image.BodyMask;
 import org.asyndgan.imaging.image.Crop;
 import org.asyndgan.imaging.image.Dihedral;
+import org.asyndgan.imaging.image.OutlineDetail;
 import org.asyndgan.imaging.image.Unlabelled;
 import org.asyndgan.protocol.MaskUse;
 import org.asyndgan.protocol.RunSettings;
@@ -308,8 +310,20 @@ final class ImageIndex {
     private RealPatch patch(TrainingSample real, int channel) {
         FloatTensor image = known(real);
         return new RealPatch(
-                new ImageDetail(real.withImage(image), channel, run.isRgb() ? image.dim(0) : 1, edgeRounds),
+                new ImageDetail(
+                        withWholeBody(real.withImage(image)), channel, run.isRgb() ? image.dim(0) : 1, edgeRounds),
                 grid(image, channel).content());
+    }
+
+    /**
+     * Adds the tissue that a coarse outline has cut off to the body. Its edge is nothing but a shape, which any image for a
+     * similar mask shares, and in a nearly empty slice it would be all the detail.
+     */
+    private TrainingSample withWholeBody(TrainingSample real) {
+        if (!masks.hasBodies() || run.image().outline() == OutlineDetail.EXACT) {
+            return real;
+        }
+        return new TrainingSample(real.image(), BodyMask.withTissue(real.labels(), real.image()), real.unlabelled());
     }
 
     /** Returns the part of a mask's real sample at this place. */

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.function.IntFunction;
+import java.util.function.IntPredicate;
 import java.util.function.IntToDoubleFunction;
 import java.util.function.IntUnaryOperator;
 import java.util.function.UnaryOperator;
@@ -306,16 +307,6 @@ class CopyCheckTest {
         assertThat(search.findCopy(endSlice(0)).map(CopyAlarm::image)).hasValue(0);
     }
 
-    /** Denoisers' answers reached 0.82 and 0.94 with slices of heads that show nothing but a few organs. */
-    @Test
-    void aNearlyEmptyImagePausesARunOnlyAtAHigherCorrelation() {
-        var calibration = new Calibration(0.65, 0.5, 0.1);
-
-        assertThat(calibration.pauseThreshold(350)).isBetween(0.85, 0.87);
-        assertThat(calibration.pauseThreshold(171)).isBetween(0.945, 0.955);
-        assertThat(calibration.pauseThreshold(500)).isEqualTo(0.8);
-    }
-
     /** These are the closest chance matches of a default run on 44 full-size brains. */
     @Test
     void theThresholdOfADataSetExceedsWhatEndSlicesOfBrainsReachByChance() {
@@ -368,8 +359,8 @@ class CopyCheckTest {
     /** A square of 13 x 13 pixels with a random texture, on black. */
     private static TrainingSample endSlice(int seed) {
         double[] cells = new SplittableRandom(seed).doubles(16 * 16, -1, 1).toArray();
-        LabelMap mask =
-                LabelMap.generate(64, 64, 2, p -> Math.abs(p / 64 - 32) <= 6 && Math.abs(p % 64 - 32) <= 6 ? 1 : 0);
+        LabelMap mask = LabelMap.generate(
+                64, 64, 2, p -> Math.abs(Math.floorDiv(p, 64) - 32) <= 6 && Math.abs(p % 64 - 32) <= 6 ? 1 : 0);
         return new TrainingSample(
                 FloatTensor.generate(p -> mask.at(p) == 0 ? -1 : cells[p / 64 / 4 * 16 + p % 64 / 4], 1, 64, 64), mask);
     }
@@ -470,6 +461,30 @@ class CopyCheckTest {
         assertThat(ofTip.check(site.batch(1, 0, noisy(shifted(tip, 2, -1), 0.05)))
                         .map(CopyAlarm::image))
                 .hasValue(0);
+    }
+
+    /** The slice shows a small organ with a margin of tissue, and two eyes. Its coarse outline has neither. */
+    @Test
+    void theShapeOfTissueBeyondACoarseOutlineIsNoCopy() {
+        RunSettings run = RUN.with("image.body", true);
+        IntPredicate isMargin = p -> Math.hypot(Math.floorDiv(p, 64) - 42, p % 64 - 32) < 6;
+        IntPredicate isEye = p -> Math.hypot(Math.floorDiv(p, 64) - 20, Math.abs(p % 64 - 32) - 8) < 4;
+        LabelMap organ =
+                LabelMap.generate(64, 64, 3, p -> Math.hypot(Math.floorDiv(p, 64) - 42, p % 64 - 32) < 3.5 ? 2 : 0);
+        FloatTensor texture = head(RUN, 0, 0).image();
+        FloatTensor real = map(texture, p -> isMargin.test(p) || isEye.test(p) ? 0.5 * texture.at(p) : -1);
+        TrainingSample head = head(RUN, 1, 1);
+        TexturedSite site = TexturedSite.of(
+                run,
+                List.of(
+                        new TrainingSample(real, organ),
+                        new TrainingSample(head.image(), head.labels().mapped(3, k -> k))));
+        CopyCheck ofSite = site.check(Mode.PAUSE);
+
+        assertThat(ofSite.check(site.batch(0, 0, map(real, p -> real.at(p) > -1 ? 0 : -1))))
+                .as("the same shapes without their texture")
+                .isEmpty();
+        assertThat(ofSite.check(site.batch(1, 0, real)).map(CopyAlarm::image)).hasValue(0);
     }
 
     @Test

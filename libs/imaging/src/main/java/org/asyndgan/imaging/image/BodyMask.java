@@ -1,6 +1,7 @@
 package org.asyndgan.imaging.image;
 
 import java.util.Optional;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import org.asyndgan.base.FloatTensor;
 
@@ -36,6 +37,17 @@ public final class BodyMask {
                 labels.width(),
                 labels.classes() + 1,
                 p -> labels.at(p) > 0 ? labels.at(p) + BODY : body.at(p) ? BODY : 0);
+    }
+
+    /** Adds all that is brighter than air in any channel of [C, H, W] to the body of its mask. */
+    public static LabelMap withTissue(LabelMap mask, FloatTensor image) {
+        IntPredicate isTissue =
+                p -> IntStream.range(0, image.dim(0)).anyMatch(c -> image.at(c * mask.size() + p) > TISSUE);
+        return LabelMap.generate(
+                mask.height(),
+                mask.width(),
+                mask.classes(),
+                p -> mask.at(p) == 0 && isTissue.test(p) ? BODY : mask.at(p));
     }
 
     /** Renumbers a mask as {@link #added} does, but with an empty body class. */
