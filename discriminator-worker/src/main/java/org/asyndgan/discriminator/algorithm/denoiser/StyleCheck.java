@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.SplittableRandom;
+import java.util.function.IntPredicate;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 import org.asyndgan.base.FloatTensor;
@@ -19,10 +20,11 @@ import org.asyndgan.nn.diffusion.NoiseSchedule;
  * <p>The sampler chooses an image's layout at its highest noise levels, so a denoiser that predicts poorly there generates
  * clouds. Each half D therefore predicts labelled slices x of the other half's patients, and is compared with a reference r:
  *
- * <pre>gain = 1 − Σ |D − x|² / Σ |r − x|²</pre>
+ * <pre>gain = 1 − Σ var(D − x) / Σ var(r − x)</pre>
  *
- * <p>The sums run over the slices, and |·|² is the mean square in the known pixels of a region. The gain is at most 1, and at
- * most 0 if nothing has been learnt that holds for other patients. It does not depend on the run's guidance.
+ * <p>The sums run over the slices, and each variance over the known pixels of a region. It ignores a slice's brightness,
+ * which differs between patients, and which neither the mask nor the layout can tell. The gain is at most 1, and at most 0 if
+ * nothing has been learnt that holds for other patients. It does not depend on the run's guidance.
  *
  * <p>One of two predictions must gain enough, because each underrates some usable denoisers.
  *
@@ -34,7 +36,7 @@ import org.asyndgan.nn.diffusion.NoiseSchedule;
 public record StyleCheck(Gain fromMasks, Gain fromNoise) {
 
     /** For every gain. docs/experiments.md has its error rates. */
-    private static final double MIN_GAIN = 0.25;
+    private static final double MIN_GAIN = 0.2;
 
     /** The start is public, so the change of a few steps might be inverted into the images from which it came. */
     private static final long MIN_STEPS = 12;
@@ -167,23 +169,30 @@ public record StyleCheck(Gain fromMasks, Gain fromNoise) {
         }
     }
 
-    /** The mean squared errors of one slice; 0 for a region without known pixels. */
+    /** The variances of one slice's error, summed over its channels; 0 for a region without known pixels. */
     private record Errors(double nearLabels, double whole) {
 
         /** @param differences [C, N, N], and NaN where they are unknown */
         static Errors of(FloatTensor differences, boolean[] isNear) {
-            return new Errors(
-                    meanSquare(
-                            differences, IntStream.range(0, differences.size()).filter(i -> isNear[i % isNear.length])),
-                    meanSquare(differences, IntStream.range(0, differences.size())));
+            return new Errors(variance(differences, p -> isNear[p]), variance(differences, _ -> true));
         }
 
-        private static double meanSquare(FloatTensor values, IntStream positions) {
-            return positions
-                    .mapToDouble(i -> values.at(i) * values.at(i))
-                    .filter(square -> !Double.isNaN(square))
-                    .average()
-                    .orElse(0);
+        private static double variance(FloatTensor differences, IntPredicate region) {
+            double sum = 0;
+            for (int c = 0; c < differences.dim(0); c++) {
+                FloatTensor channel = differences.row(c);
+                double[] known = IntStream.range(0, channel.size())
+                        .filter(region)
+                        .mapToDouble(channel::at)
+                        .filter(value -> !Double.isNaN(value))
+                        .toArray();
+                double mean = Arrays.stream(known).average().orElse(0);
+                sum += Arrays.stream(known)
+                        .map(value -> (value - mean) * (value - mean))
+                        .average()
+                        .orElse(0);
+            }
+            return sum;
         }
     }
 }

@@ -51,6 +51,16 @@ class StyleCheckTest {
     }
 
     @Test
+    void ignoresTheBrightnessOfASlice() {
+        Gain brighter = checkAt(one ->
+                        one.withImage(FloatTensor.generate(p -> one.image().at(p) + 0.2, 1, SIDE, SIDE)))
+                .fromMasks();
+
+        // The pictures decide the halves, so those differ slightly.
+        assertThat(brighter.overall()).isCloseTo(checkAt(one -> one).fromMasks().overall(), within(0.03));
+    }
+
+    @Test
     void failsWhereTheLabelledStructuresLookDifferent() {
         assertThat(checkAt(StyleCheckTest::darkened).passes(STEPS)).isFalse();
     }
@@ -100,7 +110,7 @@ class StyleCheckTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"0.25, 0.25, 12, true", "0.24, 0.5, 1000, false", "0.4, 0.24, 1000, false", "0.9, 0.9, 11, false"})
+    @CsvSource({"0.2, 0.2, 12, true", "0.19, 0.5, 1000, false", "0.4, 0.19, 1000, false", "0.9, 0.9, 11, false"})
     void needsEitherPairOfGainsAndTwelveSteps(double nearLabels, double overall, long keptStep, boolean passes) {
         var gain = new Gain(nearLabels, overall);
         var none = new Gain(0, 0);

@@ -61,7 +61,7 @@ class StyleRatesTest {
     private final List<String> passed = new ArrayList<>();
 
     @Test
-    void onTheSitesThatTheCheckWasChosenOn() {
+    void passesTheUsableDenoisersAndFewWrongOnes() {
         measure(plan("bladders", "centre1", 12), Set.of(12L, 25L, 50L, 100L, 175L), Set.of());
         // The images of step 600 are doubtful, but a U-Net learns as much from them as from those of 89 patients.
         measure(plan("bladders", "centre1", 24), Set.of(12L, 25L, 50L, 100L), Set.of(600L));
@@ -74,20 +74,14 @@ class StyleRatesTest {
         measure(demo("fluorescence-a"), Set.of(), Set.of(12L, 25L, 50L));
         measure(demo("fluorescence-b"), Set.of(), Set.of(25L, 50L));
         measure(demo("tissue"), Set.of(), Set.of(12L, 25L, 50L));
-
-        requireErrorsAtMost(3, 1);
-    }
-
-    @Test
-    void onOtherSites() {
         measure(plan("heart_mr", "cine", 18), Set.of(12L), Set.of(25L, 50L));
         measure(plan("brain_lgg", "fg", 12), Set.of(12L), Set.of(100L));
         measure(plan("hippocampus_mr", "2", 10), Set.of(12L, 25L), Set.of());
-        measure(plan("heart_mr", "lge", 18), Set.of(12L), Set.of(50L));
-        measure(plan("brats2018_4ch", "tcia", 10), Set.of(12L, 25L), Set.of());
+        measure(plan("heart_mr", "lge", 18), Set.of(12L), Set.of(50L, 175L));
+        measure(plan("brats2018_4ch", "tcia", 10), Set.of(12L, 25L), Set.of(300L));
         measure(plan("sarcoma_ct", "part_a", 14), Set.of(12L, 25L), Set.of());
 
-        requireErrorsAtMost(5, 2);
+        requireErrorsAtMost(6, 1);
     }
 
     private void requireErrorsAtMost(int wrongPassed, int usableFailed) {
