@@ -35,11 +35,16 @@ import org.asyndgan.nn.diffusion.NoiseSchedule;
  */
 public record StyleCheck(Gain fromMasks, Gain fromNoise) {
 
-    /** For every gain. docs/experiments.md has its error rates. */
+    /** docs/experiments.md has the error rates of both limits. */
     private static final double MIN_GAIN = 0.2;
+    /** Lower, because little of the variance within a lesion can be predicted: usable denoisers of gliomas gain only 0.2 there. */
+    private static final double MIN_GAIN_NEAR_LABELS = 0.1;
 
     /** The start is public, so the change of a few steps might be inverted into the images from which it came. */
     private static final long MIN_STEPS = 12;
+
+    /** Earlier weights gain on noise merely by learning the site's range of intensities, as in CT. */
+    private static final long MIN_STEPS_FOR_NOISE = 50;
 
     private static final float SIGMA = 3;
 
@@ -107,7 +112,8 @@ public record StyleCheck(Gain fromMasks, Gain fromNoise) {
 
     /** Whether either prediction gains enough. The first steps never pass. */
     public boolean passes(long keptStep) {
-        return keptStep >= MIN_STEPS && (fromMasks.suffices() || fromNoise.suffices());
+        return keptStep >= MIN_STEPS
+                && (fromMasks.suffices() || (keptStep >= MIN_STEPS_FOR_NOISE && fromNoise.suffices()));
     }
 
     StyleVerdict verdict(long keptStep) {
@@ -124,10 +130,12 @@ public record StyleCheck(Gain fromMasks, Gain fromNoise) {
         return String.format(
                 Locale.ROOT,
                 "In predicting the other half's images, each half gains %s from their masks alone, and %s from strong noise"
-                        + " (one pair must reach %.2f).",
+                        + " (one pair must reach %.2f and %.2f; the second counts from step %d).",
                 fromMasks,
                 fromNoise,
-                MIN_GAIN);
+                MIN_GAIN_NEAR_LABELS,
+                MIN_GAIN,
+                MIN_STEPS_FOR_NOISE);
     }
 
     /**
@@ -140,7 +148,7 @@ public record StyleCheck(Gain fromMasks, Gain fromNoise) {
     public record Gain(double nearLabels, double overall) {
 
         boolean suffices() {
-            return nearLabels >= MIN_GAIN && overall >= MIN_GAIN;
+            return nearLabels >= MIN_GAIN_NEAR_LABELS && overall >= MIN_GAIN;
         }
 
         @Override

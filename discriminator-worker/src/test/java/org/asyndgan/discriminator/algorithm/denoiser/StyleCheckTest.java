@@ -110,13 +110,22 @@ class StyleCheckTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"0.2, 0.2, 12, true", "0.19, 0.5, 1000, false", "0.4, 0.19, 1000, false", "0.9, 0.9, 11, false"})
+    @CsvSource({"0.1, 0.2, 50, true", "0.09, 0.5, 1000, false", "0.4, 0.19, 1000, false", "0.9, 0.9, 11, false"})
     void needsEitherPairOfGainsAndTwelveSteps(double nearLabels, double overall, long keptStep, boolean passes) {
         var gain = new Gain(nearLabels, overall);
         var none = new Gain(0, 0);
 
         assertThat(new StyleCheck(gain, none).verdict(keptStep).passes()).isEqualTo(passes);
         assertThat(new StyleCheck(none, gain).verdict(keptStep).passes()).isEqualTo(passes);
+    }
+
+    @Test
+    void earlyWeightsPassOnlyByTheirPredictionFromMasks() {
+        var gain = new Gain(0.4, 0.3);
+        var none = new Gain(0, 0);
+
+        assertThat(new StyleCheck(gain, none).passes(12)).isTrue();
+        assertThat(new StyleCheck(none, gain).passes(49)).isFalse();
     }
 
     private static TrainingSample darkened(TrainingSample one) {

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -40,6 +41,7 @@ import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SiteId;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
@@ -51,6 +53,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
  * numbers follow the text of the run file, so the limits allow for one more error of each kind than is published.
  */
 @Tag("long")
+@Timeout(value = 2, unit = TimeUnit.HOURS)
 @EnabledIfSystemProperty(named = ConventionRatesTest.DATA, matches = ".+", disabledReason = "needs the real data sets")
 class StyleRatesTest {
 
@@ -81,7 +84,7 @@ class StyleRatesTest {
         measure(plan("brats2018_4ch", "tcia", 10), Set.of(12L, 25L), Set.of(300L));
         measure(plan("sarcoma_ct", "part_a", 14), Set.of(12L, 25L), Set.of());
 
-        requireErrorsAtMost(6, 1);
+        requireErrorsAtMost(5, 1);
     }
 
     private void requireErrorsAtMost(int wrongPassed, int usableFailed) {
