@@ -90,7 +90,7 @@ class RunPlannerTest {
                         10_000,
                         false,
                         1.6,
-                        GuidanceScope.LOW_NOISE,
+                        GuidanceScope.SPARING_LABELS,
                         CouplingKind.LAYOUT));
         assertThat(run.patchSize()).isEqualTo(64);
     }
@@ -134,7 +134,7 @@ class RunPlannerTest {
                         10_000,
                         false,
                         1.6,
-                        GuidanceScope.LOW_NOISE,
+                        GuidanceScope.SPARING_LABELS,
                         CouplingKind.LAYOUT));
         assertThat(plan(Preset.LARGE, Map.of("steps", 10_000)).draft())
                 .isEqualTo(new DraftSettings(
@@ -144,7 +144,7 @@ class RunPlannerTest {
                         50_000,
                         false,
                         1.6,
-                        GuidanceScope.LOW_NOISE,
+                        GuidanceScope.SPARING_LABELS,
                         CouplingKind.LAYOUT));
     }
 

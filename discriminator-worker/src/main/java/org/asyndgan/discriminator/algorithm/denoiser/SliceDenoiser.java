@@ -96,7 +96,10 @@ public record SliceDenoiser(
             NoisyBatch conditions = conditions(batch);
             FloatTensor sampled = schedule.sample(
                     noisy -> guidance.apply(
-                            denoise(noisy), noisy.sigmas(), () -> untrained().denoise(noisy)),
+                            denoise(noisy),
+                            noisy.sigmas(),
+                            noisy.labels(slices.rare().firstLabelled()),
+                            () -> untrained().denoise(noisy)),
                     conditions,
                     level -> noise.apply(conditions.images().shape()));
             IntStream.range(0, batch.size())

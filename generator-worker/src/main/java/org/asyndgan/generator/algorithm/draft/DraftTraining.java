@@ -213,7 +213,11 @@ public final class DraftTraining {
         NoisyBatch asAtSite = input.with(withoutMissingChannels(input, unguided), input.sigmas());
         FloatTensor guided = run.draft()
                 .guidanceRule()
-                .apply(unguided, input.sigmas(), () -> style.inOwnColours(pretrained.denoise(asAtSite)));
+                .apply(
+                        unguided,
+                        input.sigmas(),
+                        input.labels(run.classLayout().firstLabelled()),
+                        () -> style.inOwnColours(pretrained.denoise(asAtSite)));
         return IntStream.range(0, answered.size())
                 .mapToObj(row -> answered.get(row).withDenoised(guided.row(row)))
                 .toList();

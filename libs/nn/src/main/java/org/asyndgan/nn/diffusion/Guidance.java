@@ -12,7 +12,7 @@ import org.asyndgan.base.FloatTensor;
  * P is public, so whoever gets the answers D(x) can apply any strength.
  *
  * @param strength w; 1 leaves D as it is
- * @param scope the noise levels at which a sampler uses it
+ * @param scope where a sampler uses it
  */
 public record Guidance(double strength, GuidanceScope scope) {
 
@@ -46,16 +46,25 @@ public record Guidance(double strength, GuidanceScope scope) {
                 .clipped();
     }
 
-    /** Returns G(x) in the rows of [B, C, H, W] whose noise level is in the scope, and the clipped D(x) in the others. */
-    public FloatTensor apply(FloatTensor denoised, float[] sigmas, Supplier<FloatTensor> pretrained) {
-        if (IntStream.range(0, sigmas.length).noneMatch(row -> scope.includes(sigmas[row]))) {
-            return denoised.clipped();
-        }
+    /**
+     * Returns G(x) where the scope applies, and the clipped D(x) elsewhere, as [B, C, H, W].
+     *
+     * @param labels the masks of the labelled classes, [B, L, H, W]
+     */
+    public FloatTensor apply(
+            FloatTensor denoised, float[] sigmas, FloatTensor labels, Supplier<FloatTensor> pretrained) {
         FloatTensor guided = apply(denoised, pretrained);
-        return FloatTensor.stack(IntStream.range(0, sigmas.length)
-                .mapToObj(row -> scope.includes(sigmas[row])
-                        ? guided.row(row)
-                        : denoised.row(row).clipped())
-                .toList());
+        FloatTensor plain = denoised.clipped();
+        List<FloatTensor> shares = IntStream.range(0, sigmas.length)
+                .mapToObj(row -> scope.shares(sigmas[row], labels.row(row)))
+                .toList();
+        int length = plain.size() / sigmas.length;
+        int plane = shares.getFirst().size();
+        return FloatTensor.generate(
+                i -> {
+                    float share = shares.get(i / length).at(i % plane);
+                    return share * guided.at(i) + (1 - share) * plain.at(i);
+                },
+                plain.shape());
     }
 }

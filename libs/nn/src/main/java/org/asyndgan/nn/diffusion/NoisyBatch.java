@@ -80,6 +80,11 @@ public record NoisyBatch(
         return images.dim(0);
     }
 
+    /** The masks of the labelled classes, which begin with this one, [B, L, H, W]. */
+    public FloatTensor labels(int firstLabelled) {
+        return masks.channels(firstLabelled, masks.dim(1));
+    }
+
     /** Returns a batch with other images and noise levels, under the same conditions. */
     public NoisyBatch with(FloatTensor otherImages, float[] otherSigmas) {
         return new NoisyBatch(otherImages, otherSigmas, masks, context, styles, regions, means, fixed);

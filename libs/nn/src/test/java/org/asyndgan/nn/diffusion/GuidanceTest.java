@@ -1,6 +1,7 @@
 package org.asyndgan.nn.diffusion;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import org.asyndgan.base.FloatTensor;
 import org.junit.jupiter.api.Test;
@@ -23,8 +24,22 @@ class GuidanceTest {
         float[] sigmas = {0.4f, 0.6f, 6};
 
         assertThat(new Guidance(2, GuidanceScope.LOW_NOISE)
-                        .apply(denoised, sigmas, () -> FloatTensor.zeros(3, 1, 1, 1))
+                        .apply(denoised, sigmas, FloatTensor.zeros(3, 1, 1, 1), () -> FloatTensor.zeros(3, 1, 1, 1))
                         .toArray())
                 .containsExactly(0.5f, 0.25f, 1);
+    }
+
+    @Test
+    void sparesTheLabelsAndTheirSurroundingsOnlyAtHighNoise() {
+        FloatTensor denoised = FloatTensor.generate(_ -> 0.25, 2, 1, 1, 9);
+        FloatTensor labels = FloatTensor.generate(i -> i % 18 == 9 ? 1 : 0, 2, 2, 1, 9);
+
+        FloatTensor guided = new Guidance(2, GuidanceScope.SPARING_LABELS)
+                .apply(denoised, new float[] {6, 0.4f}, labels, () -> FloatTensor.zeros(2, 1, 1, 9));
+
+        // The second class has the first pixel.
+        assertThat(guided.row(0).toArray())
+                .containsExactly(new float[] {.25f, .25f, .3f, .35f, .4f, .45f, .5f, .5f, .5f}, within(1e-6f));
+        assertThat(guided.row(1).toArray()).containsOnly(0.5f);
     }
 }
