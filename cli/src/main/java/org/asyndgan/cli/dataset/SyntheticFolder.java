@@ -582,6 +582,9 @@ public record SyntheticFolder(Path path) {
     }
 
     void requireEmpty() throws IOException {
+        if (Files.isRegularFile(path)) {
+            throw new IOException("it is a file; choose a new folder with --out");
+        }
         if (Files.exists(path)) {
             try (Stream<Path> entries = Files.list(path)) {
                 if (!entries.allMatch(OutputLock::isLockFile)) {

@@ -73,6 +73,7 @@ public final class ConvertCommand implements Runnable {
             throw new IllegalArgumentException(
                     "A run has its own cases, channels and labels; leave out --like, --label-map and any further --data");
         }
+        new SyntheticFolder(out.toAbsolutePath().normalize()).requireNew();
         LogFile.anywhere();
         try (Screen screen = Screen.open()) {
             screen.stage("Converting the cases");

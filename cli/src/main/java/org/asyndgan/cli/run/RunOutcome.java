@@ -60,7 +60,7 @@ public record RunOutcome(RunFolder folder, List<UNetScore> scores, int warnings,
         } else {
             lines.add(row("train nnU-Net", synthetic.nnUNet(synthetic.run())));
             if (synthetic.run().image().sliceSpacing() > 0) {
-                lines.add(row("", "A 3-D network learns less, and should get -tr nnUNetTrainerNoMirroring."));
+                lines.add(row("", "A 3-D network may learn less, and always needs -tr nnUNetTrainerNoMirroring."));
             }
         }
         return lines;

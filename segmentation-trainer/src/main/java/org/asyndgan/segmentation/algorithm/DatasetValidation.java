@@ -144,13 +144,18 @@ public record DatasetValidation(Map<String, SiteScore> scores, Map<String, Inten
                                 mismatchedSites(),
                                 "the intensities of at least one class differ clearly from the real ones");
         String dissent = poorSites().isEmpty() ? "" : " It is reported as POOR for " + poorShare() + "." + reasons;
-        return switch (verdict()) {
+        String verdict = switch (verdict()) {
             case POOR -> "The data set is POOR: " + whyPoor() + reasons + " Do not train on it alone.";
             case VALIDATED ->
                 "The sites have validated the data set: " + evidence(usefulOnTestPatients()) + dissent
                         + unscoredClasses();
             case UNVALIDATED -> "The data set is UNVALIDATED: " + whyUnvalidated() + dissent;
         };
+        return verdict
+                + reason(
+                        naming,
+                        sitesWhere(intensities, IntensityVerdict.MATCH::equals),
+                        "no class's median intensity differs clearly from the real one; extremes are not compared");
     }
 
     private String whyPoor() {
@@ -177,7 +182,7 @@ public record DatasetValidation(Map<String, SiteScore> scores, Map<String, Inten
 
     private String whyUnvalidated() {
         if (sites == 0) {
-            return "no site was asked for its own score. Sites give one only for a run's own data set, and not with --segmentation-rounds 0.";
+            return "no site was asked for its own score, as with --segmentation-rounds 0 and with further cases from `generate`. A site can get one with `asyndgan evaluate`.";
         }
         if (scores.isEmpty()) {
             return "no site has reported a score for it on real patients. A score needs five patients with a finding.";

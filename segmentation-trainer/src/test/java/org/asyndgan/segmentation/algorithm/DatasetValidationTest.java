@@ -114,6 +114,7 @@ class DatasetValidationTest {
         assertThat(atOne.isValidated()).isFalse();
         assertThat(atOne.text()).contains("have validated", "POOR for 1 of the 3", "At site b, the intensities");
         assertThat(atTwo.text()).contains("set is POOR", "Dice 0.80", "At sites a, b, the intensities");
+        assertThat(atOne.anonymousText()).contains("At 1 site, no class's median intensity differs");
         assertThat(atTwo.anonymousText())
                 .contains("At 2 sites, the intensities")
                 .doesNotContain("a, b");
