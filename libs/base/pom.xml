@@ -9,6 +9,7 @@
   <description>Shared by all modules: errors, tensors, seeds, atomic files and stored formats</description>
 
   <dependencies>
+    <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
   </dependencies>
 </project>

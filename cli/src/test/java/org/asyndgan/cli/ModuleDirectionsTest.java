@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 @AnalyzeClasses(packages = "org.asyndgan", importOptions = ImportOption.DoNotIncludeTests.class)
 class ModuleDirectionsTest {
 
-    private static final String JACKSON = "com.fasterxml.jackson..";
+    private static final String JACKSON = "..jackson..";
 
     @ArchTest
     static final ArchRule base = knowsOnly("base", JACKSON).because("every module depends on it");

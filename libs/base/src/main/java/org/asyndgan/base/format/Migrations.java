@@ -1,15 +1,13 @@
 package org.asyndgan.base.format;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Every difference between the {@linkplain StoredFormat formats}, and how an earlier one becomes the current one.
@@ -129,25 +127,25 @@ public final class Migrations {
             return stored;
         }
         try {
-            JsonNode state = new ObjectMapper().readTree(stored);
+            JsonNode state = Json.MAPPER.readTree(stored);
             if (!(state.get("result") instanceof ObjectNode result && result.has(STYLE_SCORES))) {
                 return stored;
             }
             JsonNode scores = result.remove(STYLE_SCORES);
-            long keptStep = result.path("keptStep").asLong();
+            long keptStep = result.path("keptStep").asLong(0);
             result.set("styleVerdictOrNull", scores.isNull() ? scores : styleVerdict(scores, keptStep));
             return state.toString();
-        } catch (JsonProcessingException _) {
+        } catch (JacksonException _) {
             return stored;
         }
     }
 
     /** Applies the limits of versions 0.7.0 and 0.8.0 to the Dice scores that they have measured. */
     private static JsonNode styleVerdict(JsonNode scores, long keptStep) {
-        double real = scores.path("real").asDouble();
-        double generated = scores.path("generated").asDouble();
+        double real = scores.path("real").asDouble(0);
+        double generated = scores.path("generated").asDouble(0);
         boolean isTrusted = keptStep >= 50;
-        double tolerance = isTrusted ? scores.at("/margin/standardError").asDouble() : 0;
+        double tolerance = isTrusted ? scores.at("/margin/standardError").asDouble(0) : 0;
         boolean passes = real < 0.2 ? isTrusted : keptStep >= 12 && generated >= Math.max(0, 0.8 * real - tolerance);
         String description = String.format(
                 Locale.ROOT,
@@ -156,12 +154,27 @@ public final class Migrations {
                 passes ? "passed" : "failed",
                 real,
                 generated);
-        return JsonNodeFactory.instance.objectNode().put("passes", passes).put("description", description);
+        return Json.MAPPER.createObjectNode().put("passes", passes).put("description", description);
     }
 
     /** Returns the fields of a JSON file that has the same ones in all formats, without its format. */
     public static JsonNode unchanged(Object source, JsonNode stored) {
         if (stored instanceof ObjectNode fields && fields.has(StoredFormat.FIELD)) {
+            StoredFormat.require(source, fields.remove(StoredFormat.FIELD).toString());
+        }
+        return stored;
+    }
+
+    public static com.fasterxml.jackson.databind.JsonNode profile(
+            Object source, com.fasterxml.jackson.databind.JsonNode stored) throws java.io.IOException {
+        return new com.fasterxml.jackson.databind.ObjectMapper()
+                .readTree(
+                        profile(source, Json.MAPPER.readTree(stored.toString())).toString());
+    }
+
+    public static com.fasterxml.jackson.databind.JsonNode unchanged(
+            Object source, com.fasterxml.jackson.databind.JsonNode stored) {
+        if (stored instanceof com.fasterxml.jackson.databind.node.ObjectNode fields && fields.has(StoredFormat.FIELD)) {
             StoredFormat.require(source, fields.remove(StoredFormat.FIELD).toString());
         }
         return stored;

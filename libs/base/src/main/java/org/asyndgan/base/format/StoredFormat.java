@@ -1,6 +1,5 @@
 package org.asyndgan.base.format;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -8,6 +7,7 @@ import org.asyndgan.base.AtomicFile;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FileErrors;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The one format number of everything that is stored. Version 0.7.0 wrote format 1 and version 0.8.0 format 2, both without
@@ -49,6 +49,11 @@ public final class StoredFormat {
 
     /** Returns a JSON object with the current format as its first field. */
     public static ObjectNode stated(ObjectNode content) {
+        return content.objectNode().put(FIELD, CURRENT).setAll(content);
+    }
+
+    public static com.fasterxml.jackson.databind.node.ObjectNode stated(
+            com.fasterxml.jackson.databind.node.ObjectNode content) {
         return content.objectNode().put(FIELD, CURRENT).setAll(content);
     }
 
