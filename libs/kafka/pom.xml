@@ -9,7 +9,7 @@
   <description>Adapters of the ports: Kafka, Avro, Schema Registry</description>
 
   <dependencies>
-    <dependency><groupId>org.asyndgan</groupId><artifactId>protocol</artifactId></dependency>
+    <dependency><groupId>org.asyndgan</groupId><artifactId>networks</artifactId></dependency>
     <dependency><groupId>org.asyndgan</groupId><artifactId>schemas</artifactId></dependency>
 
     <dependency><groupId>org.asyndgan</groupId><artifactId>local-stack</artifactId><scope>test</scope></dependency>

@@ -9,7 +9,6 @@
   <description>The run file, the messages between the workers, and the ports through which they travel</description>
 
   <dependencies>
-    <dependency><groupId>org.asyndgan</groupId><artifactId>nn</artifactId></dependency>
     <dependency><groupId>org.asyndgan</groupId><artifactId>imaging</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
   </dependencies>

@@ -60,7 +60,7 @@ pack() {
       */nd4j-native-*-linux-* | */nd4j-native-*-macosx-*) ;; # ND4J's natives are not loaded
       */cuda-*-linux-*) ;; # CUDA's Java bindings are not used
       */pytorch-*-linux-* | */openblas-*-linux-* | */javacpp-*-linux-*) natives+=("$jar") ;;
-      */nn-* | */base-* | */lab-* | */imaging-* | */protocol-* | */jmh-* | */jopt-simple-* | */commons-math3-* | */jackson-* | */nd4j-* | */dnnl-* | */javacpp-* | */openblas-* | */pytorch-* | */cuda-* | */slf4j-*)
+      */nn-* | */base-* | */lab-* | */imaging-* | */protocol-* | */networks-* | */jmh-* | */jopt-simple-* | */commons-math3-* | */jackson-* | */nd4j-* | */dnnl-* | */javacpp-* | */openblas-* | */pytorch-* | */cuda-* | */slf4j-*)
         place "$jar" engine/
         ;;
       *) place "$jar" '' ;;

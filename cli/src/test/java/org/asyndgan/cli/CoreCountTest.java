@@ -22,6 +22,7 @@ import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.Split;
 import org.asyndgan.imaging.inspect.DatasetSummary;
 import org.asyndgan.imaging.volume.Listing;
+import org.asyndgan.networks.GeneratorPasses;
 import org.asyndgan.nn.backend.Engine;
 import org.asyndgan.nn.network.Network;
 import org.asyndgan.protocol.RunSettings;
@@ -90,8 +91,9 @@ class CoreCountTest {
                 .map(site -> LocalSite.of(run, SiteDataset.load(site, run.classTable(), run.dataset())))
                 .toList();
         List<String> results = new ArrayList<>();
-        results.add(Parallel.threads() + " " + run.generatorMemory(1).copiesAtOnce() + " "
-                + SegmentationTraining.memory(run).copiesAtOnce());
+        results.add(
+                Parallel.threads() + " " + new GeneratorPasses(run).memory(1).copiesAtOnce() + " "
+                        + SegmentationTraining.memory(run).copiesAtOnce());
 
         try (Network network = CentralGenerator.network(run);
                 SampleFile samples = new SampleFile(out, run);

@@ -141,7 +141,7 @@ class FieldOfViewTest {
         assertThat(run.dataset().scaled(130, 500, 1, 1))
                 .extracting("height", "width")
                 .containsExactly(130, 500);
-        assertThat(run.hasPatches()).isTrue();
+        assertThat(run.geometry().hasPatches()).isTrue();
     }
 
     @Test

@@ -14,7 +14,7 @@ import com.tngtech.archunit.lang.ArchRule;
 import java.time.Instant;
 import java.util.stream.Stream;
 
-/** base ← nn, imaging ← protocol ← kafka ← runtime ← unet ← the three workers ← cli. */
+/** base ← imaging ← protocol, nn ← networks ← kafka ← runtime ← unet ← the three workers ← cli. */
 @AnalyzeClasses(packages = "org.asyndgan", importOptions = ImportOption.DoNotIncludeTests.class)
 class ModuleDirectionsTest {
 
@@ -32,7 +32,12 @@ class ModuleDirectionsTest {
             .because("data sets, images and metrics need no network");
 
     @ArchTest
-    static final ArchRule protocol = knowsOnly("protocol", JACKSON, "org.asyndgan.nn..", "org.asyndgan.imaging..")
+    static final ArchRule protocol = knowsOnly("protocol", JACKSON, "org.asyndgan.imaging..")
+            .because("a run file and the messages are plain data");
+
+    @ArchTest
+    static final ArchRule networks = knowsOnly(
+                    "networks", "org.asyndgan.nn..", "org.asyndgan.imaging..", "org.asyndgan.protocol")
             .because("the algorithms depend on it");
 
     @ArchTest
@@ -61,6 +66,7 @@ class ModuleDirectionsTest {
                     "org.asyndgan.nn..",
                     "org.asyndgan.imaging..",
                     "org.asyndgan.protocol",
+                    "org.asyndgan.networks",
                     "org.asyndgan.runtime.checkpoint")
             .because("the algorithms of the trainer and the sites depend on it");
 
@@ -141,6 +147,7 @@ class ModuleDirectionsTest {
                         "org.asyndgan.nn..",
                         "org.asyndgan.imaging..",
                         "org.asyndgan.protocol..",
+                        "org.asyndgan.networks",
                         "org.asyndgan.unet..",
                         "org.asyndgan.runtime.checkpoint")
                 .because("the algorithm must run and be tested without Kafka, Avro or Micronaut");

@@ -21,6 +21,7 @@ import org.asyndgan.imaging.file.ImageDecoder;
 import org.asyndgan.imaging.image.RawImage;
 import org.asyndgan.imaging.volume.MaskDigest;
 import org.asyndgan.imaging.volume.VolumeFiles;
+import org.asyndgan.networks.RunNetworks;
 import org.asyndgan.nn.network.Network;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.runtime.checkpoint.NetworkFile;
@@ -179,8 +180,8 @@ class PyTorchExampleTest {
 
     private Path randomWeights(RunSettings run) throws IOException {
         Path weights = folder.resolve("network.safetensors");
-        try (Network network = run.uNet().open(1)) {
-            if (run.uNet().hasWindows()) {
+        try (Network network = new RunNetworks(run).uNet().open(1)) {
+            if (new RunNetworks(run).uNet().hasWindows()) {
                 // The window of the only channel cuts off both ends of the scans' values.
                 float[] values = network.parameters().values();
                 values[values.length - 2] = 20;

@@ -34,7 +34,9 @@ final class QueriedDenoiser {
 
     /** Returns how many slices an attack can cover in one run, if it asks this often about each. */
     static int affordableSlices(RunSettings run, int queries) {
-        return (int) Math.min(Integer.MAX_VALUE, SiteDenoiser.maxAnswers(run) / queries * run.draftBatchShape()[0]);
+        return (int) Math.min(
+                Integer.MAX_VALUE,
+                SiteDenoiser.maxAnswers(run) / queries * run.geometry().draftBatchShape()[0]);
     }
 
     /**
@@ -49,7 +51,7 @@ final class QueriedDenoiser {
         List<DraftSlice> noisy =
                 new LazyList<>(slices.size(), row -> slices.get(row).withImage(sent.row(row)));
         List<FloatTensor> received = new ArrayList<>();
-        for (List<DraftSlice> batch : LazyList.partition(noisy, run.draftBatchShape()[0])) {
+        for (List<DraftSlice> batch : LazyList.partition(noisy, run.geometry().draftBatchShape()[0])) {
             received.add(answer(List.copyOf(batch), level));
         }
         return FloatTensor.concatRows(received);

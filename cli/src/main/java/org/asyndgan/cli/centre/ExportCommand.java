@@ -15,6 +15,7 @@ import org.asyndgan.generator.algorithm.dataset.GeneratorFile;
 import org.asyndgan.generator.algorithm.folding.GeneratorSnapshot;
 import org.asyndgan.generator.algorithm.image.CaseRenderer;
 import org.asyndgan.generator.algorithm.image.SiteCode;
+import org.asyndgan.networks.RunNetworks;
 import org.asyndgan.nn.network.Network;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.runtime.checkpoint.NetworkFile;
@@ -129,7 +130,7 @@ public final class ExportCommand implements Runnable {
         RunSettings run = file.identity().run();
         Snapshot<SiteState> snapshot = file.read(SiteState.class);
         long step = snapshot.state().discriminator().steps();
-        try (Network network = run.discriminatorNetwork().open(0)) {
+        try (Network network = new RunNetworks(run).discriminator().open(0)) {
             network.parameters().assign(snapshot.tensor(Snapshot.WEIGHTS));
             NetworkFile.of("discriminator", run, network.parameters(), Map.of("step", Long.toString(step)))
                     .writeTo(out);

@@ -106,7 +106,7 @@ public record DataCard(
     private String summary() {
         SampleOrigin origin = first.origin();
         return first.count() + " synthetic images with their masks."
-                + (run.asksForVolumes() ? " They are the slices of " + count(cases, "volume") + "." : "")
+                + (run.geometry().asksForVolumes() ? " They are the slices of " + count(cases, "volume") + "." : "")
                 + " The generator was trained for " + first.generatedBy().step()
                 + " steps" + (origin.denoisers() > 0 ? ", first on the draft and then" : "")
                 + " against the discriminators of "
@@ -249,7 +249,7 @@ public record DataCard(
                 An oblique stack must first be placed in this plane.""".formatted(
                 run.image().plane(),
                 run.image().spacing(),
-                run.asksForVolumes()
+                run.geometry().asksForVolumes()
                         ? "Each case is one volume, with slices " + run.image().sliceSpacing() + " mm apart."
                         : "The slices of a case are independent samples and their distance is arbitrary, so train only 2d networks.",
                 run.image().plane().orientation());

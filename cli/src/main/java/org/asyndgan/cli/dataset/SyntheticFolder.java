@@ -143,7 +143,7 @@ public record SyntheticFolder(Path path) {
      */
     public List<TrainingSample> samples() {
         RunSettings run = run();
-        int bytes = run.bytesPerSample();
+        int bytes = run.geometry().bytesPerSample();
         try (InputStream in = Files.newInputStream(path.resolve(SAMPLES_FILE))) {
             CRC32C checksum = new CRC32C();
             checksum.update(Files.readAllBytes(path.resolve(RUN_FILE)));
@@ -206,7 +206,7 @@ public record SyntheticFolder(Path path) {
     }
 
     private TrainingSample sample(long index, RunSettings run) {
-        byte[] bytes = new byte[run.bytesPerSample()];
+        byte[] bytes = new byte[run.geometry().bytesPerSample()];
         try (var file = new RandomAccessFile(path.resolve(SAMPLES_FILE).toFile(), "r")) {
             file.seek(index * bytes.length);
             file.readFully(bytes);
@@ -449,7 +449,7 @@ public record SyntheticFolder(Path path) {
 
     /** Groups the samples into cases. Unrelated slices are stacked with others of their size. */
     private static List<Case> cases(SampleFile file, RunSettings run) {
-        if (run.asksForVolumes() || !run.dataset().hasVolumes()) {
+        if (run.geometry().asksForVolumes() || !run.dataset().hasVolumes()) {
             return whole(file);
         }
         List<TrainingSample> samples = file.samples();
@@ -510,7 +510,9 @@ public record SyntheticFolder(Path path) {
                 + missing.length * (run.channels() + 1L) * MAX_BLOCK;
         DiskSpace.require(
                 path,
-                bytes + cases.stream().mapToLong(one -> one.samples().size()).sum() * run.bytesPerSample(),
+                bytes
+                        + cases.stream().mapToLong(one -> one.samples().size()).sum()
+                                * run.geometry().bytesPerSample(),
                 ErrorCode.DATASET_NOT_WRITTEN,
                 "The data set",
                 "use another disk");

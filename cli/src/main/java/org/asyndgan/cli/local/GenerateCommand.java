@@ -128,7 +128,9 @@ public final class GenerateCommand implements Runnable {
             int count = planned.stream().mapToInt(one -> one.mask().depth()).sum();
             DiskSpace.require(
                     folder.path(),
-                    (long) SampleFile.COPIES_WHEN_WRITTEN * count * run.bytesPerSample(),
+                    (long) SampleFile.COPIES_WHEN_WRITTEN
+                            * count
+                            * run.geometry().bytesPerSample(),
                     ErrorCode.DATASET_NOT_WRITTEN,
                     "The data set",
                     "ask for fewer --cases");

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.asyndgan.base.PatientMinimum;
+import org.asyndgan.base.method.GeneratorKind;
 import org.asyndgan.imaging.dataset.ClassTable;
 import org.asyndgan.imaging.dataset.Fit;
 import org.asyndgan.imaging.dataset.Modality;
@@ -17,7 +18,7 @@ import org.asyndgan.imaging.inspect.DataProfile;
 import org.asyndgan.imaging.inspect.Grid;
 import org.asyndgan.imaging.inspect.SiteProfile;
 import org.asyndgan.imaging.volume.Plane;
-import org.asyndgan.nn.architecture.GeneratorKind;
+import org.asyndgan.networks.RunNetworks;
 import org.asyndgan.protocol.RunSettings;
 
 /** Fills in the run settings that follow from the sites' profiles. */
@@ -61,7 +62,7 @@ public final class DataSettings {
         settings.chooseClasses();
         settings.chooseForPartialLabels();
         settings.choose("image.symmetry", data.symmetry());
-        settings.choose("image.patch", Math.max(PATCH, run.sizeMultiple()));
+        settings.choose("image.patch", Math.max(PATCH, new RunNetworks(run).sizeMultiple()));
         if (data.grid().hasVolumes()) {
             settings.chooseForVolumes(data.grid());
         } else {
@@ -132,7 +133,7 @@ public final class DataSettings {
         if (given.contains("image.size")) {
             return;
         }
-        int unit = requested.sizeMultiple();
+        int unit = new RunNetworks(requested).sizeMultiple();
         int limit = requested.generator().kind() == GeneratorKind.TRANSPOSED ? MAX_WHOLE_PICTURE : MAX_SIZE;
         long size = image.loadSize() > 0
                 ? image.loadSize() / unit * (long) unit
@@ -142,7 +143,7 @@ public final class DataSettings {
 
     /** The smallest image size that fits the networks and holds the field of view at this spacing. */
     private long sizeFor(Grid grid, double spacing) {
-        int unit = requested.sizeMultiple();
+        int unit = new RunNetworks(requested).sizeMultiple();
         return (long) (Math.ceil((double) Math.round(grid.fieldOfView() / spacing) / unit) * unit);
     }
 
@@ -203,8 +204,10 @@ public final class DataSettings {
         RunSettings.ImageSettings image = run.image();
         return "Images: " + image.size() + " x " + image.size() + " pixels"
                 + (run.dataset().hasVolumes() ? " of " + image.spacing() + " mm, all " + image.plane() + " slices" : "")
-                + (run.asksForVolumes() ? ", " + image.sliceSpacing() + " mm apart" : "")
-                + (run.patchSize() < image.size() ? ", trained in patches of " + run.patchSize() : "")
+                + (run.geometry().asksForVolumes() ? ", " + image.sliceSpacing() + " mm apart" : "")
+                + (run.geometry().patchSize() < image.size()
+                        ? ", trained in patches of " + run.geometry().patchSize()
+                        : "")
                 + ", channels " + String.join(", ", image.channels())
                 + (image.body() ? "; the generator also gets body masks (--image-body)" : "")
                 + coarser(run, data.grid());

@@ -23,15 +23,15 @@ public record RunCost(RunSettings run, DataProfile data) {
     private static final long BASE_MEMORY = 2L << 30;
 
     private long samples() {
-        return run.samples(
-                data.trainingImages() * (run.asksForVolumes() ? 1L : run.image().views()));
+        return run.samples(data.trainingImages()
+                * (run.geometry().asksForVolumes() ? 1L : run.image().views()));
     }
 
     /** Gives the size of the data set in one line, and says if the default limit has cut it. */
     public String describeDataset() {
         boolean isCut = run.generator().samples() == 0 && samples() == RunSettings.MAX_DEFAULT_SAMPLES;
         return "Data set: about " + samples() + " synthetic images for " + data.trainingImages() + " real ones, "
-                + (long) Math.ceil(samples() * run.bytesPerSample() / 0x1p20) + " MiB"
+                + (long) Math.ceil(samples() * run.geometry().bytesPerSample() / 0x1p20) + " MiB"
                 + (isCut ? ". That is the default limit" : "") + "; choose another size with --generator-samples";
     }
 
@@ -66,11 +66,12 @@ public record RunCost(RunSettings run, DataProfile data) {
     /** The prepared real images, the batches and answers in Kafka, and the data set. */
     private long diskBytes() {
         long pixels = (long) run.image().size() * run.image().size();
-        long messages = run.draftSteps() * FloatTensor.elements(run.draftBatchShape())
-                + (run.steps() - run.draftSteps()) * FloatTensor.elements(run.batchShape());
+        long messages = run.draftSteps() * FloatTensor.elements(run.geometry().draftBatchShape())
+                + (run.steps() - run.draftSteps())
+                        * FloatTensor.elements(run.geometry().batchShape());
         return CaseMemory.keptBytes(data.trainingImages() * pixels, run.dataset())
                 + 2 * messages
-                + SampleFile.COPIES_WHEN_WRITTEN * samples() * run.bytesPerSample();
+                + SampleFile.COPIES_WHEN_WRITTEN * samples() * run.geometry().bytesPerSample();
     }
 
     /** Fails with ADG-624 if the disk of this folder has too little free space. */

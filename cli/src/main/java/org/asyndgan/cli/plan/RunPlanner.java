@@ -9,6 +9,7 @@ import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.method.GeneratorKind;
 import org.asyndgan.discriminator.algorithm.denoiser.DenoiserGuard;
 import org.asyndgan.discriminator.algorithm.denoiser.MemorisationCheck;
 import org.asyndgan.discriminator.algorithm.gradient.DiscriminatorAugmentation;
@@ -18,7 +19,7 @@ import org.asyndgan.imaging.inspect.Conventions;
 import org.asyndgan.imaging.inspect.DataProfile;
 import org.asyndgan.imaging.inspect.Grid;
 import org.asyndgan.imaging.inspect.ProfileChecks;
-import org.asyndgan.nn.architecture.GeneratorKind;
+import org.asyndgan.networks.RunNetworks;
 import org.asyndgan.nn.diffusion.Denoiser;
 import org.asyndgan.protocol.FoldMode;
 import org.asyndgan.protocol.RunSettings;
@@ -115,7 +116,7 @@ public record RunPlanner(Preset preset, Map<String, Object> overrides) {
                 run,
                 "discriminator.totalWeight",
                 run.weighting() == SiteWeighting.EQUAL ? data.trainingSites() : data.trainingImages());
-        run.requireNetworksFit();
+        new RunNetworks(run).requireFit();
         return choose(run, "image.classProfiles", new Conventions(run.profile()).describe(data));
     }
 
@@ -147,8 +148,8 @@ public record RunPlanner(Preset preset, Map<String, Object> overrides) {
     }
 
     private static boolean losesThinnestClass(RunSettings run, DataProfile data) {
-        return typicalSide(run, data) > 2 * run.draftSize()
-                && data.relativeWidthOfThinnestClass() * run.draftSize() < MIN_HELD_WIDTH;
+        return typicalSide(run, data) > 2 * run.geometry().draftSize()
+                && data.relativeWidthOfThinnestClass() * run.geometry().draftSize() < MIN_HELD_WIDTH;
     }
 
     /** A total that the user has set includes the draft's steps, which then take at most half of it. */
@@ -198,7 +199,8 @@ public record RunPlanner(Preset preset, Map<String, Object> overrides) {
     private static double discriminatorEpochs(RunSettings run, DataProfile data) {
         long steps = run.steps() - run.draftSteps();
         double seen = (double) steps * run.batchSize() * answersPerStep(run, data.trainingSites());
-        double patchesPerImage = Math.pow((double) run.image().size() / run.patchSize(), 2);
+        double patchesPerImage =
+                Math.pow((double) run.image().size() / run.geometry().patchSize(), 2);
         return seen / patchesPerImage / data.trainingImages() / run.image().views();
     }
 
@@ -276,7 +278,7 @@ public record RunPlanner(Preset preset, Map<String, Object> overrides) {
                 + DenoiserGuard.STEPS_PER_PATIENT
                 + " per patient) for the denoisers at " + denoisers
                 + (denoisers == 1 ? " site, " : " sites, ") + run.draftSteps() + " for a draft of "
-                + run.draftSize() + " pixels, and " + (run.steps() - run.draftSteps())
+                + run.geometry().draftSize() + " pixels, and " + (run.steps() - run.draftSteps())
                 + " for the refiner";
     }
 }

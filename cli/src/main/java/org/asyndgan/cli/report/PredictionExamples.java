@@ -27,6 +27,7 @@ import org.asyndgan.imaging.dataset.Split;
 import org.asyndgan.imaging.image.EightBit;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.image.Resize;
+import org.asyndgan.networks.RunNetworks;
 import org.asyndgan.nn.network.Network;
 import org.asyndgan.nn.network.StateDictionary;
 import org.asyndgan.protocol.RunSettings;
@@ -59,7 +60,7 @@ public final class PredictionExamples {
      * @throws CodedException ADG-626 if the weights cannot be read
      */
     public static String html(Path weights, UNetScore score, RunSettings run, List<SiteFolder> sites) {
-        try (Network network = run.uNet().open(0)) {
+        try (Network network = new RunNetworks(run).uNet().open(0)) {
             StateDictionary.assign(
                     network.parameters(), NetworkFile.read(weights).tensors());
             var examples = new PredictionExamples(run, new Segmenter(run, network));

@@ -93,7 +93,8 @@ class DenoiserAttacksTest {
         DenoiserTraining training = DenoiserTraining.completed(plan);
         List<String> ids = plan.masks().ids().subList(0, 8);
         var level = new NoiseLevel(6);
-        FloatTensor noisy = Diffusion.noise(new SplittableRandom(1), RUN.draftBatchShape());
+        FloatTensor noisy =
+                Diffusion.noise(new SplittableRandom(1), RUN.geometry().draftBatchShape());
         var batch = new SyntheticBatch(
                 new BatchId(plan.masks().site(), 0),
                 GeneratorVersion.INITIAL,

@@ -13,6 +13,7 @@ import org.asyndgan.cli.Asyndgan;
 import org.asyndgan.discriminator.algorithm.SiteState;
 import org.asyndgan.discriminator.algorithm.copycheck.CopyCheck;
 import org.asyndgan.discriminator.algorithm.gradient.SiteDiscriminator;
+import org.asyndgan.networks.RunNetworks;
 import org.asyndgan.nn.network.Network;
 import org.asyndgan.nn.network.SafeTensors;
 import org.asyndgan.protocol.GeneratorVersion;
@@ -100,7 +101,7 @@ class ExportCommandTest {
     }
 
     private float[] saveSite() {
-        try (Network network = RUN.discriminatorNetwork().open(5)) {
+        try (Network network = new RunNetworks(RUN).discriminator().open(5)) {
             float[] weights = network.parameters().values();
             var trained = new SiteDiscriminator.State(7, 7, GeneratorVersion.INITIAL);
             var state = new SiteState(8, 8, 0, 0, trained, CopyCheck.State.INITIAL);

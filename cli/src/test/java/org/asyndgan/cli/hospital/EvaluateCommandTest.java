@@ -349,7 +349,8 @@ class EvaluateCommandTest {
         TinyTraining.in(root);
         SyntheticFolder dataset = TestSamples.export(root, RUN, 3);
         Path file = dataset.path().resolve("samples.bin");
-        Files.write(file, Arrays.copyOf(Files.readAllBytes(file), 2 * RUN.bytesPerSample()));
+        Files.write(
+                file, Arrays.copyOf(Files.readAllBytes(file), 2 * RUN.geometry().bytesPerSample()));
 
         assertThat(TinyTraining.refused(evaluate(dataset))).contains("ADG-460", "checksum");
     }

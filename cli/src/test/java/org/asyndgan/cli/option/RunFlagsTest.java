@@ -7,8 +7,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
-import org.asyndgan.nn.architecture.DiscriminatorKind;
-import org.asyndgan.nn.architecture.GeneratorKind;
+import org.asyndgan.base.method.DiscriminatorKind;
+import org.asyndgan.base.method.GeneratorKind;
+import org.asyndgan.networks.RunNetworks;
+import org.asyndgan.nn.architecture.Architectures;
 import org.asyndgan.nn.network.LearningRate;
 import org.asyndgan.protocol.RunSettings;
 import org.junit.jupiter.api.Test;
@@ -51,9 +53,13 @@ class RunFlagsTest {
     void thePresetOfAnExperimentHasThePapersNetworks() {
         RunSettings paper = settings(parse("--preset=paper-brain"));
 
-        assertThat(paper.generatorNetwork()).isEqualTo(GeneratorKind.TRANSPOSED.architecture(2, 0, 1, 64, 9, 0.5));
-        assertThat(paper.discriminatorNetwork()).isEqualTo(DiscriminatorKind.PATCH.architecture(2, 1, 64, 3));
-        assertThat(paper.rate()).isEqualTo(new LearningRate(0.0002, 0.5)).isEqualTo(paper.discriminatorRate());
+        assertThat(new RunNetworks(paper).generator())
+                .isEqualTo(Architectures.of(GeneratorKind.TRANSPOSED, 2, 0, 1, 64, 9, 0.5));
+        assertThat(new RunNetworks(paper).discriminator())
+                .isEqualTo(Architectures.of(DiscriminatorKind.PATCH, 2, 1, 64, 3));
+        assertThat(new RunNetworks(paper).generatorRate())
+                .isEqualTo(new LearningRate(0.0002, 0.5))
+                .isEqualTo(new RunNetworks(paper).discriminatorRate());
         assertThat(paper.values())
                 .containsEntry("steps", 226_000L)
                 .containsEntry("mode", "SYNC")

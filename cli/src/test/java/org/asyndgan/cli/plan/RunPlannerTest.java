@@ -14,12 +14,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import javax.imageio.ImageIO;
+import org.asyndgan.base.method.GuidanceScope;
 import org.asyndgan.imaging.dataset.DatasetFolder;
 import org.asyndgan.imaging.inspect.DataProfile;
 import org.asyndgan.imaging.inspect.DatasetSummary;
 import org.asyndgan.imaging.inspect.SiteProfile;
 import org.asyndgan.imaging.volume.Plane;
-import org.asyndgan.nn.diffusion.GuidanceScope;
+import org.asyndgan.networks.RunNetworks;
 import org.asyndgan.protocol.CouplingKind;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.RunSettings.DraftSettings;
@@ -92,7 +93,7 @@ class RunPlannerTest {
                         1.6,
                         GuidanceScope.SPARING_LABELS,
                         CouplingKind.LAYOUT));
-        assertThat(run.patchSize()).isEqualTo(64);
+        assertThat(run.geometry().patchSize()).isEqualTo(64);
     }
 
     @ParameterizedTest
@@ -163,8 +164,9 @@ class RunPlannerTest {
 
     @Test
     void theDraftFitsIntoTheImage() {
-        assertThat(plan(Map.of("image.size", 56)).draftSize()).isEqualTo(48);
-        assertThat(plan(Preset.LARGE, Map.of("image.size", 96)).draftSize()).isEqualTo(96);
+        assertThat(plan(Map.of("image.size", 56)).geometry().draftSize()).isEqualTo(48);
+        assertThat(plan(Preset.LARGE, Map.of("image.size", 96)).geometry().draftSize())
+                .isEqualTo(96);
     }
 
     @Test
@@ -289,8 +291,8 @@ class RunPlannerTest {
     void plansAUNetForWholeImages(int size, int outerLevels, int paddedSize, int batchSize) {
         RunSettings run = plan(Map.of("image.size", size));
 
-        assertThat(run.uNet().outerLevels()).isEqualTo(outerLevels);
-        assertThat(run.uNetFrame().rows()).isEqualTo(paddedSize);
+        assertThat(new RunNetworks(run).uNet().outerLevels()).isEqualTo(outerLevels);
+        assertThat(new RunNetworks(run).uNetFrame().rows()).isEqualTo(paddedSize);
         assertThat(run.segmentation().batchSize()).isEqualTo(batchSize);
     }
 

@@ -13,6 +13,7 @@ import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
 import org.asyndgan.discriminator.algorithm.secret.KeyedRandom;
 import org.asyndgan.discriminator.algorithm.secret.SimulatedSecret;
 import org.asyndgan.imaging.dataset.SiteDataset;
+import org.asyndgan.networks.RunNetworks;
 import org.asyndgan.nn.diffusion.PretrainedWeights;
 import org.asyndgan.nn.network.Network;
 import org.asyndgan.nn.network.Optimizer;
@@ -53,8 +54,8 @@ public record LocalSite(
         long weights = keyedRandomOf(run, masks.site(), secret)
                 .at("initial weights", 0)
                 .nextLong();
-        Network network = run.discriminatorNetwork().open(weights);
-        Optimizer optimizer = run.discriminatorNetwork().optimizer(network.parameters());
+        Network network = new RunNetworks(run).discriminator().open(weights);
+        Optimizer optimizer = new RunNetworks(run).discriminator().optimizer(network.parameters());
         KeyedRandom keyedRandom = keyedRandomOf(run, masks.site(), secret);
         RunSettings own = DiscriminatorAugmentation.enforced(run, masks);
         RealSamples real = RealSamples.of(own, masks, keyedRandom);

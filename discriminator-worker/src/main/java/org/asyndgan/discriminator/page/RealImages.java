@@ -76,7 +76,7 @@ final class RealImages {
 
     private synchronized List<Thumbnail> thumbnails() {
         if (thumbnails.isEmpty()) {
-            int side = SIDE * run.image().size() / run.patchSize();
+            int side = SIDE * run.image().size() / run.geometry().patchSize();
             thumbnails = masks.ids().stream()
                     .limit(Math.min(MAX_COUNT, MAX_PIXELS / (side * side)))
                     .map(id -> new Thumbnail(

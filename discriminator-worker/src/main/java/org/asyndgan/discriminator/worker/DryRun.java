@@ -40,6 +40,7 @@ import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.Warning;
 import org.asyndgan.kafka.codec.Topics;
 import org.asyndgan.kafka.log.LinkSettings;
+import org.asyndgan.networks.RunNetworks;
 import org.asyndgan.protocol.Participation;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SharedMask;
@@ -308,7 +309,8 @@ final class DryRun {
         return plan.obstacle()
                 .map(DenoiserVerdict::description)
                 .orElse("It would first train a DENOISER for at most " + counted(plan.steps(), "step")
-                        + " on its whole images at " + run.draftSize() + " x " + run.draftSize()
+                        + " on its whole images at " + run.geometry().draftSize() + " x "
+                        + run.geometry().draftSize()
                         + " pixels, with one network for each half of its patients. If the denoiser passes the site's own"
                         + " checks, the site would answer at most " + SiteDenoiser.maxAnswers(run)
                         + " draft batches with denoised images. From these the centre can generate images like the"
@@ -334,7 +336,7 @@ final class DryRun {
                 + "It would send THE WEIGHTS OF A U-NET that it has fine-tuned on its real images (send-weights), and its number of training patients: in "
                 + counted(run.segmentation().rounds(), "round") + " of "
                 + RoundSchedule.of(run).stepsPerRound() + " steps, "
-                + Float.BYTES * run.uNet().parameterCount()
+                + Float.BYTES * new RunNetworks(run).uNet().parameterCount()
                 + " bytes each time. The centre sees this site's weights by themselves, and all sites get their mean. Whoever has a patient's scan may tell from them that the patient took part"
                 + (PatientMinimum.isMetBy(images.patientCount())
                         ? "."
@@ -369,7 +371,7 @@ final class DryRun {
     }
 
     private static String sliceOrder(SiteProperties properties, RunSettings run) {
-        if (!run.asksForVolumes()) {
+        if (!run.geometry().asksForVolumes()) {
             return "";
         }
         if (properties.withholdSliceOrder()) {

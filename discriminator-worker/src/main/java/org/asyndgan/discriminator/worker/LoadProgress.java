@@ -10,6 +10,7 @@ import org.asyndgan.imaging.dataset.Split;
 import org.asyndgan.imaging.image.Resize;
 import org.asyndgan.imaging.inspect.CaseFacts;
 import org.asyndgan.imaging.inspect.InspectedSite;
+import org.asyndgan.networks.RunNetworks;
 import org.asyndgan.nn.backend.MemoryEstimate;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SharedMask;
@@ -51,8 +52,12 @@ final class LoadProgress implements InspectedSite.Listener {
         this.run = run;
         this.total = folder.cases().size();
         this.hasDenoiser = allowsDenoiser && run.denoiserSteps() > 0;
-        this.fixedMemory = run.discriminatorNetwork()
-                .memory(run.batchSize(), run.patchSize(), run.patchSize())
+        this.fixedMemory = new RunNetworks(run)
+                .discriminator()
+                .memory(
+                        run.batchSize(),
+                        run.geometry().patchSize(),
+                        run.geometry().patchSize())
                 .plus(hasDenoiser ? DenoiserPlan.memory(run) : new MemoryEstimate(0, 0))
                 .plusImages(CaseMemory.of(folder, run.dataset()).reading() + heldBytes);
         fixedMemory.require();
@@ -98,7 +103,11 @@ final class LoadProgress implements InspectedSite.Listener {
     }
 
     long heapBytes() {
-        long sketch = SKETCH_BYTES * run.image().size() * run.image().size() / run.patchSize() / run.patchSize();
+        long sketch = SKETCH_BYTES
+                * run.image().size()
+                * run.image().size()
+                / run.geometry().patchSize()
+                / run.geometry().patchSize();
         long drafts = masks * (VIEW_BYTES + SKETCH_BYTES) * run.channels() + masks * DRAFT_ENTRY_BYTES;
         return masks * (MASK_BYTES + (VIEW_BYTES + sketch) * run.channels()) + (hasDenoiser ? drafts : 0);
     }

@@ -20,6 +20,7 @@ import org.asyndgan.imaging.dataset.FileList;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.Warning;
 import org.asyndgan.imaging.volume.Listing;
+import org.asyndgan.networks.RunNetworks;
 import org.asyndgan.protocol.Participation;
 import org.asyndgan.protocol.ParticipationState;
 import org.asyndgan.protocol.RunSettings;
@@ -124,7 +125,7 @@ final class RunReviewer implements ReviewedRuns.Reviewer {
 
     private static void requireNetworksFit(RunSettings run) {
         try {
-            run.requireNetworksFit();
+            new RunNetworks(run).requireFit();
         } catch (IllegalArgumentException e) {
             throw new CodedException(ErrorCode.RUN_UNSUITABLE, e.getMessage() + ".", e);
         }

@@ -27,6 +27,7 @@ import org.asyndgan.imaging.inspect.Inspection;
 import org.asyndgan.imaging.inspect.LabelLegend;
 import org.asyndgan.imaging.inspect.NameCheck;
 import org.asyndgan.imaging.inspect.ProfileChecks;
+import org.asyndgan.networks.RunNetworks;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SharedMask;
 import org.asyndgan.runtime.setting.Settings;
@@ -95,7 +96,7 @@ record SiteImages(
 
     private static SiteImages load(
             SiteProperties properties, SiteFolder cases, CaseCache cache, RunSettings run, long heldBytes) {
-        run.requireNetworksFit();
+        new RunNetworks(run).requireFit();
         if (run.hasRounds()) {
             // Fails before the approval, and not weeks later in the rounds.
             SampleAugmentation.parse(run.segmentation().augmentation());

@@ -15,6 +15,7 @@ import org.asyndgan.base.ErrorCode;
 import org.asyndgan.discriminator.algorithm.copycheck.CopyCheck;
 import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
 import org.asyndgan.discriminator.worker.PolicyProperties.Approval;
+import org.asyndgan.networks.RunNetworks;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.runtime.setting.Settings;
 
@@ -110,7 +111,7 @@ final class SitePolicy {
                 violations.add(path + " is " + value + ", but must be " + wanted);
             }
         });
-        if (!run.hasBuiltInWeights()) {
+        if (!new RunNetworks(run).hasBuiltInWeights()) {
             violations.add("draft.pretrained names other weights than the site's version of AsynDGAN has");
         }
         if (flagged.isEmpty()) {

@@ -37,6 +37,7 @@ import org.asyndgan.kafka.TransportException;
 import org.asyndgan.kafka.link.SiteLink;
 import org.asyndgan.kafka.link.SiteRoundLink;
 import org.asyndgan.kafka.log.LinkSettings;
+import org.asyndgan.networks.RunNetworks;
 import org.asyndgan.nn.backend.Engine;
 import org.asyndgan.protocol.Participation;
 import org.asyndgan.protocol.RunSettings;
@@ -210,7 +211,7 @@ final class SiteRole implements WorkerRole {
         view.opened(
                 run,
                 prepared.masks(),
-                run.discriminatorNetwork().parameterCount(),
+                new RunNetworks(run).discriminator().parameterCount(),
                 properties.sendRealScores(),
                 settings.line());
         if (runs.isInRounds(run)) {

@@ -77,7 +77,7 @@ class DraftAnswersTest {
         drain(loop);
 
         SiteCorrection answer = (SiteCorrection) answers().get(0);
-        assertThat(answer.values().shape()).isEqualTo(run.draftBatchShape());
+        assertThat(answer.values().shape()).isEqualTo(run.geometry().draftBatchShape());
         assertThat(answer.values().isFinite()).isTrue();
         assertThat(opened.getLast().denoiser().answers()).isEqualTo(1);
         assertThat(answer.report().discriminatorLoss()).isEmpty();
@@ -105,7 +105,8 @@ class DraftAnswersTest {
     void refusesInvalidDraftBatches() {
         SiteLoop loop = start();
         send(draft(0).withImages(FloatTensor.zeros(8, 1, 32, 32)));
-        send(draft(1).withImages(FloatTensor.generate(i -> Double.NaN, run.draftBatchShape())));
+        send(draft(1).withImages(
+                        FloatTensor.generate(i -> Double.NaN, run.geometry().draftBatchShape())));
         send(withMask(draft(2), new MaskUse("other", 0)));
         send(draft(10));
         drain(loop);
@@ -267,7 +268,8 @@ class DraftAnswersTest {
                 new BatchId(MERCY, step),
                 new GeneratorVersion(1, step),
                 List.of(new MaskUse(masks.ids().get(0), 0)),
-                FloatTensor.generate(i -> random.nextDouble(-1, 1), run.batchShape()));
+                FloatTensor.generate(
+                        i -> random.nextDouble(-1, 1), run.geometry().batchShape()));
     }
 
     private static SyntheticBatch withMask(SyntheticBatch batch, MaskUse use) {

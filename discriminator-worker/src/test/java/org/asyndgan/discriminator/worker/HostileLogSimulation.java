@@ -41,6 +41,7 @@ import org.asyndgan.discriminator.worker.PolicyProperties.Approval;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.networks.RunNetworks;
 import org.asyndgan.nn.network.Adam;
 import org.asyndgan.nn.network.AdamSettings;
 import org.asyndgan.nn.network.AdamState;
@@ -92,7 +93,7 @@ class HostileLogSimulation {
     private final SharedMasks masks = SharedMasks.of(RUN, SiteDataset.of("mercy", RUN.dataset(), real), new byte[16]);
     private final CopyCheck copyCheck =
             CopyCheck.of(CopyCheck.Mode.PAUSE, RUN, masks).orElseThrow();
-    private final Network network = RUN.discriminatorNetwork().open(1);
+    private final Network network = new RunNetworks(RUN).discriminator().open(1);
     private final float[] initialWeights = network.parameters().values().clone();
     private final Map<String, Integer> outcomes = new TreeMap<>();
 

@@ -31,6 +31,7 @@ import org.asyndgan.discriminator.approval.SiteDecisions;
 import org.asyndgan.discriminator.page.SiteView;
 import org.asyndgan.fixture.TinySites;
 import org.asyndgan.imaging.dataset.DatasetJson;
+import org.asyndgan.networks.RunNetworks;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SharedMask;
 import org.asyndgan.runtime.setting.WorkerArguments;
@@ -178,7 +179,8 @@ class SiteImagesTest {
 
     @Test
     void countsAVolumeBeforeItIsResampled() throws IOException {
-        long network = RUN.discriminatorNetwork()
+        long network = new RunNetworks(RUN)
+                .discriminator()
                 .memory(RUN.batchSize(), 32, 32)
                 .plus(DenoiserPlan.memory(RUN))
                 .heapBytes();

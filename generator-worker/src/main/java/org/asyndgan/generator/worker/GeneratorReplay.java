@@ -16,6 +16,7 @@ import org.asyndgan.kafka.Resources;
 import org.asyndgan.kafka.link.JournalReader;
 import org.asyndgan.kafka.link.RunCatalog;
 import org.asyndgan.kafka.log.LinkSettings;
+import org.asyndgan.networks.RunNetworks;
 import org.asyndgan.nn.backend.Engine;
 import org.asyndgan.nn.network.Network;
 import org.asyndgan.protocol.RunSettings;
@@ -58,7 +59,7 @@ public final class GeneratorReplay {
         try (Resources resources = new Resources()) {
             RunCatalog catalog = resources.add(new RunCatalog(link));
             RunSettings run = catalog.require(Optional.ofNullable(worker.run())).settings();
-            run.requireNetworksFit();
+            new RunNetworks(run).requireFit();
 
             Path state = worker.stateOf(run, GeneratorWorker.NAME);
             Network network = resources.add(CentralGenerator.network(run));

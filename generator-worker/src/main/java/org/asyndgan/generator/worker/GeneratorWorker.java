@@ -24,6 +24,7 @@ import org.asyndgan.kafka.link.RunAdmin;
 import org.asyndgan.kafka.link.RunCatalog;
 import org.asyndgan.kafka.link.SiteErasure;
 import org.asyndgan.kafka.log.LinkSettings;
+import org.asyndgan.networks.RunNetworks;
 import org.asyndgan.nn.backend.MemoryEstimate;
 import org.asyndgan.nn.network.Network;
 import org.asyndgan.protocol.RunSettings;
@@ -179,7 +180,7 @@ public final class GeneratorWorker implements WorkerRole {
     /** Validates the settings up front: they are immutable, and sites review a run as soon as it is announced. */
     private RunSettings newRun() {
         RunSettings run = arguments.runFlags().apply(RunSettings.DEFAULT).with("name", worker.run());
-        run.requireNetworksFit();
+        new RunNetworks(run).requireFit();
         return run;
     }
 

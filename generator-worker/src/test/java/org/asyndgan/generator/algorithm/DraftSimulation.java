@@ -17,6 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.Seed;
+import org.asyndgan.base.method.GeneratorKind;
 import org.asyndgan.fixture.MemoryLog;
 import org.asyndgan.fixture.MemorySnapshots;
 import org.asyndgan.fixture.UnpaddedMasks;
@@ -30,7 +31,6 @@ import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.CaseMask;
 import org.asyndgan.imaging.image.Grey;
 import org.asyndgan.imaging.image.LabelMap;
-import org.asyndgan.nn.architecture.GeneratorKind;
 import org.asyndgan.nn.diffusion.NoiseSchedule;
 import org.asyndgan.nn.network.Network;
 import org.asyndgan.protocol.CopyCheckStatus;
@@ -224,7 +224,8 @@ class DraftSimulation {
         runTo(4);
 
         assertThat(log.of(bright.id).batches.all())
-                .allSatisfy(batch -> assertThat(batch.images().shape()).isEqualTo(run.batchShape()));
+                .allSatisfy(batch -> assertThat(batch.images().shape())
+                        .isEqualTo(run.geometry().batchShape()));
         assertThat(loop.publishSamples()).isTrue();
         assertThat(loop.generatorFile().run().generator().kind()).isEqualTo(GeneratorKind.DIRECT);
     }

@@ -1,8 +1,8 @@
 package org.asyndgan.protocol;
 
+import org.asyndgan.base.CounterRandom;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.Seed;
-import org.asyndgan.nn.kernel.CounterRandom;
 
 /**
  * A gradient quantised to one byte per element, with a scale factor per image and channel.

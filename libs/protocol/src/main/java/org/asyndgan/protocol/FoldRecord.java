@@ -15,7 +15,7 @@ import java.util.TreeMap;
  * @param members sites whose status, copy check or denoiser changes
  * @param batches the batches generated with the new weights, in order
  * @param positions next offset to read in the gradient topic of each site for which it has changed
- * @param checksum the checksum of the weights after the step; see {@link org.asyndgan.nn.backend.StoredVector#checksum}
+ * @param checksum the checksum of the weights after the step
  * @param engine the fingerprint of the engine that computes the following steps, in a run's first record and in a
  *     {@linkplain #isHandover handover}; otherwise empty
  */

@@ -34,7 +34,7 @@ public record MaskUse(String mask, int flip, int top, int left) {
 
     /** The patch in the flipped mask. It lies inside the mask only if it {@link #fits}. */
     public Crop patch(RunSettings run) {
-        return new Crop(top, left, run.patchSize());
+        return new Crop(top, left, run.geometry().patchSize());
     }
 
     /** The same patch in the mask as it was shared, before the flip. */
@@ -44,7 +44,7 @@ public record MaskUse(String mask, int flip, int top, int left) {
 
     /** Whether the patch lies inside the run's masks. */
     public boolean fits(RunSettings run) {
-        return Math.max(top, left) <= run.image().size() - run.patchSize();
+        return Math.max(top, left) <= run.image().size() - run.geometry().patchSize();
     }
 
     /**
@@ -57,7 +57,7 @@ public record MaskUse(String mask, int flip, int top, int left) {
     public MaskUse withRandomPatch(RunSettings run, LabelMap labels, Unlabelled unlabelled, SplittableRandom random) {
         Crop patch = new Dihedral(flip)
                 .of(
-                        Crop.classFirst(labels, unlabelled, run.patchSize(), random),
+                        Crop.classFirst(labels, unlabelled, run.geometry().patchSize(), random),
                         run.image().size());
         return new MaskUse(mask, flip, patch.top(), patch.left());
     }

@@ -1,17 +1,17 @@
 package org.asyndgan.protocol;
 
-import org.asyndgan.nn.diffusion.NoiseSchedule;
+import org.asyndgan.base.method.NoiseLevels;
 
 /**
  * The amount of noise in one image of a draft batch.
  *
- * <p>Sites answer only at the levels of {@link NoiseSchedule#DEFAULT}.
+ * <p>Sites answer only at the levels of {@link NoiseLevels#OF_DRAFTS}.
  *
  * @param index 0 (most noise) to {@link #COUNT} - 1
  */
 public record NoiseLevel(int index) {
 
-    public static final int COUNT = NoiseSchedule.DEFAULT.levels();
+    public static final int COUNT = NoiseLevels.OF_DRAFTS.size();
 
     /** Noise exceeds this multiple of σ in about one pixel of 50,000. */
     private static final double MAX_DEVIATIONS = 4.5;
@@ -25,7 +25,7 @@ public record NoiseLevel(int index) {
 
     /** The standard deviation σ of the noise, for images in [-1, 1]. */
     public float sigma() {
-        return NoiseSchedule.DEFAULT.sigma(index);
+        return NoiseLevels.OF_DRAFTS.get(index).floatValue();
     }
 
     /** The magnitude at which a noisy image is clipped. It travels divided by this, so that it fits into [-1, 1]. */

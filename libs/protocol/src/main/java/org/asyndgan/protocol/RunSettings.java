@@ -19,6 +19,10 @@ import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.format.Migrations;
 import org.asyndgan.base.format.StoredFormat;
+import org.asyndgan.base.method.AdversarialLoss;
+import org.asyndgan.base.method.DiscriminatorKind;
+import org.asyndgan.base.method.GeneratorKind;
+import org.asyndgan.base.method.GuidanceScope;
 import org.asyndgan.imaging.dataset.Augmentation;
 import org.asyndgan.imaging.dataset.ClassTable;
 import org.asyndgan.imaging.dataset.DatasetSettings;
@@ -26,9 +30,6 @@ import org.asyndgan.imaging.dataset.Fit;
 import org.asyndgan.imaging.dataset.IntensityMapping;
 import org.asyndgan.imaging.dataset.Modality;
 import org.asyndgan.imaging.image.ClassLayout;
-import org.asyndgan.imaging.image.DraftGrid;
-import org.asyndgan.imaging.image.FieldOfView;
-import org.asyndgan.imaging.image.Frame;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.image.OutlineDetail;
 import org.asyndgan.imaging.image.Resampling;
@@ -36,24 +37,13 @@ import org.asyndgan.imaging.profile.ClassProfile;
 import org.asyndgan.imaging.profile.ClassProfileText;
 import org.asyndgan.imaging.profile.RunProfile;
 import org.asyndgan.imaging.volume.Plane;
-import org.asyndgan.nn.architecture.DiscriminatorArchitecture;
-import org.asyndgan.nn.architecture.DiscriminatorKind;
-import org.asyndgan.nn.architecture.GeneratorArchitecture;
-import org.asyndgan.nn.architecture.GeneratorKind;
-import org.asyndgan.nn.architecture.UNet;
-import org.asyndgan.nn.backend.MemoryEstimate;
-import org.asyndgan.nn.diffusion.Guidance;
-import org.asyndgan.nn.diffusion.GuidanceScope;
-import org.asyndgan.nn.diffusion.PretrainedWeights;
-import org.asyndgan.nn.loss.AdversarialLoss;
-import org.asyndgan.nn.network.LearningRate;
 
 /**
  * The run file: all settings shared by the parties of a run. The centre writes it once and all others read it.
  *
  * <p>It names no site and does not control what a site discloses. Settings are addressed by path, such as
  * {@code image.size}. Sites receive it over the network, so each constructor checks its ranges and throws
- * {@link IllegalArgumentException}. Call {@link #requireNetworksFit} before creating the networks.
+ * {@link IllegalArgumentException}.
  */
 public record RunSettings(
         @Help("Format of the release that began the run. A new run always has the current one")
@@ -109,27 +99,18 @@ public record RunSettings(
     /** The limit of every step count. */
     public static final int MAX_STEPS = 1_000_000_000;
 
-    /** Fraction of the run after which the GAN's learning rates start to decay to 0, as in pix2pix. */
-    private static final double DECAY_FROM = 0.5;
-
     /** The name of a class or region. */
     private static final String NAME = "[^\\p{C}\\v=]{1,60}";
-
-    /** A U-Net with this many feature maps at its lowest level has 35 MB of weights, which fit into one record. */
-    private static final int MAX_SENT_FEATURES = 512;
 
     private static final int SAMPLES_PER_MASK = 4;
 
     /** The limit of the default data set, which keeps its generation to a few hours on one core. */
     public static final long MAX_DEFAULT_SAMPLES = 50_000;
 
-    private static final int DRAFT_BATCH_SIZE = 8;
-    private static final int DRAFT_SIZE_MULTIPLE = 16;
+    static final int DRAFT_SIZE_MULTIPLE = 16;
     private static final int STEPS_PER_DRAFT_STEP = 6;
 
     private static final int MAX_ELEMENTS_PER_BATCH = 1 << 26;
-    private static final int MAX_ROWS_PER_PASS = 32;
-    private static final int MAX_PIXELS_PER_PASS = MAX_ROWS_PER_PASS * 64 * 64;
 
     public RunSettings {
         require(
@@ -228,7 +209,7 @@ public record RunSettings(
         return switch (path) {
             case "draft.steps" -> Optional.of(draftSteps());
             case "draft.siteSteps" -> Optional.of(denoiserSteps());
-            case "image.patch" -> Optional.of(Math.max(image.patch(), patchSize()));
+            case "image.patch" -> Optional.of(Math.max(image.patch(), geometry().patchSize()));
             case "quorum",
                     "deadline",
                     "maxStaleness",
@@ -255,6 +236,10 @@ public record RunSettings(
      */
     public RunSettings with(Map<String, ?> changes) {
         return RunJson.change(this, changes);
+    }
+
+    public RunGeometry geometry() {
+        return new RunGeometry(this);
     }
 
     /** The number of classes K in the generator's masks: the background, the body if enabled, and the labels. */
@@ -302,26 +287,11 @@ public record RunSettings(
                 : classTable().name(classLayout().labelIndexOf(k));
     }
 
-    /** The generator's learning rate over the run. */
-    public LearningRate rate() {
-        return new LearningRate(learningRate, DECAY_FROM);
-    }
-
-    /** The discriminators' learning rate, as a function of each site's own answer count. */
-    public LearningRate discriminatorRate() {
-        return new LearningRate(discriminator.learningRate(), DECAY_FROM);
-    }
-
     /** The number of gradients that a site with this many training images is expected to send. */
     public long expectedGradients(int images) {
         double weight = weighting == SiteWeighting.EQUAL ? 1 : images;
         double share = mode == FoldMode.SYNC ? 1 : weight / Math.max(weight, discriminator.totalWeight());
         return (long) Math.ceil(share * (steps - draftSteps()));
-    }
-
-    /** A U-Net's learning rate: nnU-Net's polynomial decay. */
-    public LearningRate segmentationRate() {
-        return new LearningRate(segmentation.learningRate(), 0, 0.9);
     }
 
     /** Whether the trainer sends its U-Net to the sites. */
@@ -332,11 +302,6 @@ public record RunSettings(
     /** The round in which the sites get the final model. */
     public int finalRound() {
         return segmentation.rounds() + 1;
-    }
-
-    /** The side of what the GAN trains on. The generator TRANSPOSED normalises over its input, so it needs whole images. */
-    public int patchSize() {
-        return generator.kind() == GeneratorKind.TRANSPOSED ? image.size() : Math.min(image.size(), image.patch());
     }
 
     /** The number of first steps that train the draft network; 0 unless the generator is the refiner. */
@@ -350,76 +315,6 @@ public record RunSettings(
     /** The maximum number of steps for which a site trains its denoiser; 0 in a run without a draft. */
     public long denoiserSteps() {
         return draft.siteSteps() > 0 && draftSteps() > 0 ? draft.siteSteps() : draftSteps();
-    }
-
-    /** The side of a draft: {@code draft.size}, or the smallest that the denoiser allows and that holds the image. */
-    public int draftSize() {
-        int multiples = (image.size() + DRAFT_SIZE_MULTIPLE - 1) / DRAFT_SIZE_MULTIPLE;
-        return Math.min(draft.size(), multiples * DRAFT_SIZE_MULTIPLE);
-    }
-
-    /** The conversion between an image with this field of view and its draft. */
-    public DraftGrid draftGrid(FieldOfView view) {
-        return DraftGrid.of(view.in(image.size()), draftSize(), image.resampling());
-    }
-
-    /** Whether the drafts of a volume show only its body. */
-    public boolean cropsDrafts() {
-        return image.body() && image.bodyCrop() && hasSliceContext();
-    }
-
-    /** The conversion for the slices of a volume with these masks, of which the drafts show only the body. */
-    public DraftGrid draftGrid(FieldOfView view, List<LabelMap> volume) {
-        return cropsDrafts() && volume.size() > 1 ? draftGrid(view).aroundBody(volume) : draftGrid(view);
-    }
-
-    /** The shape [B, C, H, W] of a batch for the discriminator, and of its gradient. */
-    public int[] batchShape() {
-        return new int[] {batchSize, channels(), patchSize(), patchSize()};
-    }
-
-    /** The shape [B, C, H, W] of a draft batch, and of its answer. */
-    public int[] draftBatchShape() {
-        return new int[] {DRAFT_BATCH_SIZE, channels(), draftSize(), draftSize()};
-    }
-
-    /** Whether the GAN trains on parts of the images. */
-    public boolean hasPatches() {
-        return patchSize() < image.size();
-    }
-
-    /** Pads an image to a size that the U-Net accepts. Like nnU-Net's, it sees whole slices, and so whole organs. */
-    public Frame uNetFrame() {
-        int multiple = uNet().sizeMultiple();
-        return new Frame(image.size(), image.size(), (image.size() + multiple - 1) / multiple * multiple);
-    }
-
-    /** Whether the sites are asked which slices form a volume, so that synthetic cases can be volumes. */
-    public boolean asksForVolumes() {
-        return image.plane() != Plane.NONE && image.sliceSpacing() > 0;
-    }
-
-    /** Whether slices get a context. With several views only one has a place, so a denoiser could neither learn it nor be checked with it. */
-    public boolean hasSliceContext() {
-        return asksForVolumes() && image.views() == 1;
-    }
-
-    /** The distance between the slices of a synthetic volume, in pixels. */
-    public double sliceDistance() {
-        return asksForVolumes() ? image.sliceSpacing() / image.spacing() : 1;
-    }
-
-    /** Images per generator pass: up to 32 (and 32 × 64 × 64 pixels), fewer with a long site code, at least a batch. */
-    public int rowsPerPass() {
-        int rows = Math.min(MAX_ROWS_PER_PASS, MAX_PIXELS_PER_PASS / (patchSize() * patchSize()));
-        int maskCopies = generator.kind() == GeneratorKind.TRANSPOSED ? 1 + generator.siteCode() : 1;
-        return Math.max(batchSize, rows / Math.max(1, maskCopies / 4));
-    }
-
-    /** The memory of the generator's network for passes of this many patches, and for one whole image. */
-    public MemoryEstimate generatorMemory(int rows) {
-        int tiles = (image.size() + patchSize() - 1) / patchSize();
-        return generatorNetwork().memory(tiles == 1 ? rows : rows + tiles * tiles, patchSize(), patchSize());
     }
 
     /**
@@ -440,37 +335,6 @@ public record RunSettings(
                 MAX_DEFAULT_SAMPLES, masks * (generator.kind() == GeneratorKind.TRANSPOSED ? 1 : SAMPLES_PER_MASK));
     }
 
-    /** The size of a synthetic image and its mask, at one byte per element. */
-    public int bytesPerSample() {
-        return (channels() + 1) * image.size() * image.size();
-    }
-
-    public GeneratorArchitecture generatorNetwork() {
-        return generator
-                .kind()
-                .architecture(new GeneratorArchitecture.Options(
-                        classes(),
-                        generator.siteCode(),
-                        channels(),
-                        generator.width(),
-                        generator.blocks(),
-                        generator.dropout(),
-                        generator.kind() == GeneratorKind.REFINER ? (double) image.size() / draftSize() : 1,
-                        generator.seesMask(),
-                        isRgb()));
-    }
-
-    public DiscriminatorArchitecture discriminatorNetwork() {
-        return discriminator.kind().architecture(classes(), channels(), discriminator.width(), discriminator.layers());
-    }
-
-    public UNet uNet() {
-        boolean hasWindows = segmentation.normalization() == UNetNormalization.NNUNET
-                && image.modalities().stream().anyMatch(Modality::hasUnit);
-        return new UNet(channels(), image.labels().size(), segmentation.width(), segmentation.depth(), 0, hasWindows)
-                .forImageSize(image.size());
-    }
-
     /** The settings for loading images and masks. Flips and rotations are added later, during training. */
     public DatasetSettings dataset() {
         return new DatasetSettings(
@@ -487,56 +351,12 @@ public record RunSettings(
                 image.resampling());
     }
 
-    /** The power of 2 by which the image size must be divisible to fit the three networks. */
-    public int sizeMultiple() {
-        int ofGan = Math.max(
-                generatorNetwork().sizeMultiple(), discriminatorNetwork().sizeMultiple());
-        return Math.max(ofGan, 1 << segmentation.depth());
-    }
-
-    /**
-     * Checks the image settings against each other and against the networks, and that this build has the run's
-     * pre-trained weights.
-     *
-     * @throws IllegalArgumentException naming the setting to change
-     */
-    public void requireNetworksFit() {
-        require(
-                hasBuiltInWeights(),
-                "draft.pretrained names other pre-trained weights than this build has; install the same version of AsynDGAN everywhere, and plan the run with it");
-        requireSideFits("image.size", dataset().imageSize());
-        requireSideFits("image.patch", patchSize());
-        require(
-                !hasRounds() || (segmentation.width() << segmentation.depth()) <= MAX_SENT_FEATURES,
-                "A U-Net with more than " + MAX_SENT_FEATURES
-                        + " feature maps at its lowest level is too large to send to the sites; lower segmentation.width or segmentation.depth, or set segmentation.rounds to 0");
-    }
-
     /** Fails with ADG-432 if this release cannot continue the run's training. */
     public void requireResumable() {
         Migrations.obstacleToTraining(format).ifPresent(why -> {
             throw new CodedException(
                     ErrorCode.RUN_UNSUITABLE, "Run " + name + " is unfinished, but " + why + ". Start a new run.");
         });
-    }
-
-    /** Whether the run needs no pre-trained weights, or names those of this build. Weights never come from another party. */
-    public boolean hasBuiltInWeights() {
-        return draftSteps() == 0
-                || draft.pretrained().equals(PretrainedWeights.builtIn().checksum());
-    }
-
-    private void requireSideFits(String path, int size) {
-        int divisor = sizeMultiple();
-        int minSize = discriminatorNetwork().minSize();
-        require(
-                size >= 16 && size % divisor == 0,
-                path + " " + size + " does not fit the networks' downsampling; choose a multiple of " + divisor
-                        + ", at least 16");
-        require(
-                size >= minSize,
-                path + " " + size + " is too small for " + discriminator.layers() + " discriminator.layers, each of"
-                        + " which halves it; use fewer, or a size of " + minSize + " or more");
     }
 
     private static void requireRange(String path, Number value, long min, long max) {
@@ -735,13 +555,9 @@ public record RunSettings(
                     size % DRAFT_SIZE_MULTIPLE == 0,
                     "draft.size " + size + " is not a multiple of 16; choose 64, for example");
             require(pretrained.matches("[0-9a-f]{64}"), "draft.pretrained must be a SHA-256 checksum in lower case");
-            requireRange("draft.guidance", guidance, 1, Guidance.MAX_STRENGTH);
+            requireRange("draft.guidance", guidance, 1, GuidanceScope.MAX_STRENGTH);
             requireRange("draft.steps", steps, 0, MAX_STEPS);
             requireRange("draft.siteSteps", siteSteps, 0, MAX_STEPS);
-        }
-
-        public Guidance guidanceRule() {
-            return new Guidance(guidance, guidanceScope);
         }
     }
 

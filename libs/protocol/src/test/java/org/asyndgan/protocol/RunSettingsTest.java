@@ -6,7 +6,6 @@ import static org.asyndgan.protocol.RunSettings.DEFAULT;
 
 import java.util.List;
 import java.util.Map;
-import org.asyndgan.nn.diffusion.PretrainedWeights;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -110,29 +109,5 @@ class RunSettingsTest {
                         .hasMessageStartingWith(path + " ");
             }
         });
-    }
-
-    @Test
-    void comparesImagesAndNetworksOnlyWhenAsked() {
-        RunSettings odd = DEFAULT.with("image.size", 20);
-        RunSettings deep = DEFAULT.with("discriminator.kind", "PATCH").with("discriminator.layers", 5);
-
-        DEFAULT.requireNetworksFit();
-        assertThat(DEFAULT.with("image.size", 1).rowsPerPass()).isEqualTo(32);
-        assertThatThrownBy(odd::requireNetworksFit)
-                .hasMessageContainingAll("image.size 20", "multiple of 8", "at least 16");
-        assertThatThrownBy(deep::requireNetworksFit).hasMessageEndingWith("a size of 128 or more");
-    }
-
-    @Test
-    void needsThePretrainedWeightsOfThisBuildOnlyWithADraft() {
-        RunSettings other = DEFAULT.with("draft.pretrained", "0".repeat(64));
-
-        assertThat(DEFAULT.draft().pretrained())
-                .isEqualTo(PretrainedWeights.builtIn().checksum());
-        assertThatThrownBy(other::requireNetworksFit).hasMessageContainingAll("draft.pretrained", "same version");
-        other.with("generator.kind", "DIRECT").requireNetworksFit();
-        assertThatThrownBy(() -> DEFAULT.with("draft.pretrained", "weights.safetensors"))
-                .hasMessageContaining("SHA-256");
     }
 }

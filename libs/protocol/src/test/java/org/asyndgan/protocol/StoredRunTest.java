@@ -8,11 +8,10 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import org.asyndgan.base.format.StoredFormat;
+import org.asyndgan.base.method.GuidanceScope;
 import org.asyndgan.imaging.dataset.IntensityMapping;
 import org.asyndgan.imaging.image.OutlineDetail;
 import org.asyndgan.imaging.image.Resampling;
-import org.asyndgan.nn.diffusion.Guidance;
-import org.asyndgan.nn.diffusion.GuidanceScope;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -36,11 +35,12 @@ class StoredRunTest {
     void aRunKeepsTheMethodOfItsRelease(int format, boolean isCropped, CouplingKind coupling) throws IOException {
         RunSettings run = RunSettings.fromStoredJson("run.json", stored(format));
 
-        assertThat(run.cropsDrafts()).isEqualTo(isCropped);
+        assertThat(run.geometry().cropsDrafts()).isEqualTo(isCropped);
         assertThat(run.dataset().skipsAir()).isEqualTo(isCropped);
         assertThat(run.dataset().outline()).isEqualTo(OutlineDetail.EXACT);
         assertThat(run.draft().coupling()).isEqualTo(coupling);
-        assertThat(run.draft().guidanceRule()).isEqualTo(new Guidance(1.6, GuidanceScope.ALL_LEVELS));
+        assertThat(run.draft().guidance()).isEqualTo(1.6);
+        assertThat(run.draft().guidanceScope()).isEqualTo(GuidanceScope.ALL_LEVELS);
         assertThat(run.image().resampling()).isEqualTo(Resampling.LINEAR);
         assertThat(run.generator().keepsMeans()).isFalse();
         assertThat(run.image().mapping()).isEqualTo(IntensityMapping.PIECEWISE_LINEAR);

@@ -5,6 +5,7 @@ import java.util.Optional;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.imaging.image.BodyMask;
 import org.asyndgan.imaging.image.Box;
+import org.asyndgan.networks.RunNetworks;
 import org.asyndgan.protocol.RunSettings;
 
 /**
@@ -28,11 +29,11 @@ final class BodyWindow {
      * A smaller one would change the statistics of the instance normalisation too much.
      */
     static int side(RunSettings run, List<Box> bodies) {
-        int whole = run.uNetFrame().rows();
+        int whole = new RunNetworks(run).uNetFrame().rows();
         int needed = bodies.stream()
                 .mapToInt(body -> Math.max(body.height(), body.width()) + 2 * MARGIN)
                 .reduce(whole / 2, Math::max);
-        int multiple = run.uNet().sizeMultiple();
+        int multiple = new RunNetworks(run).uNet().sizeMultiple();
         return Math.min(whole, (needed + multiple - 1) / multiple * multiple);
     }
 

@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.asyndgan.base.FloatTensor;
+import org.asyndgan.networks.RunNetworks;
 import org.asyndgan.nn.architecture.UNet;
 import org.asyndgan.nn.kernel.Parameter;
 import org.asyndgan.protocol.RoundNetwork;
@@ -85,14 +86,15 @@ public final class FederatedAverage {
     public static boolean isReachable(FloatTensor weights, RoundNetwork from, RunSettings run) {
         RoundSchedule schedule = RoundSchedule.of(run);
         double rates = LongStream.range(schedule.start(from.round()), schedule.start(from.round() + 1))
-                .mapToDouble(step -> run.segmentationRate().at(step, schedule.steps()))
+                .mapToDouble(step -> new RunNetworks(run).segmentationRate().at(step, schedule.steps()))
                 .sum();
         FloatTensor change = weights.plus(-1, from.weights());
-        return run.uNet().layout().stream()
-                .allMatch(tensor -> norm(tensor, change)
-                        <= (tensor.name().equals(UNet.WINDOWS)
-                                ? WINDOW_ROUNDING * norm(tensor, from.weights())
-                                : TOLERANCE * rates * UNet.maxStep(tensor)));
+        return new RunNetworks(run)
+                .uNet().layout().stream()
+                        .allMatch(tensor -> norm(tensor, change)
+                                <= (tensor.name().equals(UNet.WINDOWS)
+                                        ? WINDOW_ROUNDING * norm(tensor, from.weights())
+                                        : TOLERANCE * rates * UNet.maxStep(tensor)));
     }
 
     private static double norm(Parameter tensor, FloatTensor weights) {

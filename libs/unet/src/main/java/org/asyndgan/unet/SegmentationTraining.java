@@ -14,6 +14,7 @@ import org.asyndgan.base.Prefetcher;
 import org.asyndgan.base.Seed;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.networks.RunNetworks;
 import org.asyndgan.nn.backend.MemoryEstimate;
 import org.asyndgan.nn.device.DeviceTraining;
 import org.asyndgan.nn.loss.DiceCeLoss;
@@ -67,8 +68,10 @@ public final class SegmentationTraining implements AutoCloseable {
         this(
                 run,
                 validation,
-                run.uNet().open(new Seed(run.seed()).at("unet weights").value()),
-                run.uNet()::optimizer);
+                new RunNetworks(run)
+                        .uNet()
+                        .open(new Seed(run.seed()).at("unet weights").value()),
+                new RunNetworks(run).uNet()::optimizer);
     }
 
     SegmentationTraining(
@@ -122,8 +125,8 @@ public final class SegmentationTraining implements AutoCloseable {
 
     /** The memory needed for training, excluding the samples. */
     public static MemoryEstimate memory(RunSettings run) {
-        int side = run.uNetFrame().rows();
-        return run.uNet().memory(run.segmentation().batchSize(), side, side);
+        int side = new RunNetworks(run).uNetFrame().rows();
+        return new RunNetworks(run).uNet().memory(run.segmentation().batchSize(), side, side);
     }
 
     /**
@@ -195,7 +198,9 @@ public final class SegmentationTraining implements AutoCloseable {
                     .map(device -> learnOnDevice(device, source))
                     .orElseGet(() -> learnOnHost(source));
         }
-        optimizer.step(run.segmentationRate().at(step, run.segmentation().steps()));
+        optimizer.step(new RunNetworks(run)
+                .segmentationRate()
+                .at(step, run.segmentation().steps()));
         step++;
         requireFinite(Double.isFinite(loss));
         selectWeights(step - 1);

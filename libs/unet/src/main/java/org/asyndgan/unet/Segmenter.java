@@ -12,6 +12,7 @@ import org.asyndgan.imaging.image.Box;
 import org.asyndgan.imaging.image.Frame;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.image.Resize;
+import org.asyndgan.networks.RunNetworks;
 import org.asyndgan.nn.network.Network;
 import org.asyndgan.protocol.RunSettings;
 
@@ -93,7 +94,8 @@ public final class Segmenter {
     }
 
     private LabelMap predict(FloatTensor image, int side, Resize original, DoubleConsumer progress) {
-        var frame = new Frame(image.dim(1), image.dim(2), run.uNetFrame().rows());
+        var frame = new Frame(
+                image.dim(1), image.dim(2), new RunNetworks(run).uNetFrame().rows());
         FloatTensor padded = frame.around(image);
         Optional<Box> body = BodyWindow.bodyIn(run, padded);
         if (body.isEmpty()) {

@@ -18,6 +18,7 @@ import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.Split;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.image.Unlabelled;
+import org.asyndgan.networks.RunNetworks;
 import org.asyndgan.nn.network.Network;
 import org.asyndgan.nn.network.Parameters;
 import org.asyndgan.nn.network.StateDictionary;
@@ -44,7 +45,7 @@ public record TestSet(RunSettings run, List<SiteFolder> sites) {
     /** Scores the run's U-Net, whose copies get their weights from a function. */
     UNetScore scoreWith(TrainingSet trainedOn, int samples, Consumer<Parameters> weights) {
         return score(trainedOn, samples, () -> {
-            Network network = run.uNet().open(0);
+            Network network = new RunNetworks(run).uNet().open(0);
             weights.accept(network.parameters());
             return network;
         });

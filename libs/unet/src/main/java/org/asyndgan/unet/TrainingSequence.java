@@ -15,6 +15,7 @@ import org.asyndgan.imaging.image.Box;
 import org.asyndgan.imaging.image.Dihedral;
 import org.asyndgan.imaging.image.Frame;
 import org.asyndgan.imaging.image.PackedLabels;
+import org.asyndgan.networks.RunNetworks;
 import org.asyndgan.nn.device.DeviceSample;
 import org.asyndgan.protocol.RunSettings;
 
@@ -105,7 +106,7 @@ final class TrainingSequence {
             patch = samples.get(shuffled(position - position / FOREGROUND_EVERY - 1));
         }
         Dihedral symmetry = run.image().symmetry().sample(random);
-        Frame frame = run.uNetFrame();
+        Frame frame = new RunNetworks(run).uNetFrame();
         TrainingSample padded = patch.transformed(symmetry::of, symmetry::of).transformed(frame::around, frame::around);
         Box whole = BodyWindow.whole(padded.image());
         Box window = BodyWindow.bodyIn(run, padded.image()).orElse(whole).resized(side, side, whole);

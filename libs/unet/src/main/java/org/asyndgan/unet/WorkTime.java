@@ -50,7 +50,9 @@ public record WorkTime(RunSettings run) {
 
     /** The centre's training of the draft and of the refiner. */
     public double generator() {
-        double values = FloatTensor.elements(run.batchShape()) * run.generator().width() / 32.0;
+        double values = FloatTensor.elements(run.geometry().batchShape())
+                * run.generator().width()
+                / 32.0;
         return draftStep() * ANSWER_AT_CENTRE * run.draftSteps()
                 + Measured.STEP * (run.steps() - run.draftSteps()) * Math.max(1, 5 * values / VALUES_PER_STEP);
     }
@@ -68,7 +70,9 @@ public record WorkTime(RunSettings run) {
     }
 
     private double draftStep() {
-        return run.draftSteps() == 0 ? 0 : Measured.STEP * Math.pow((double) run.draftSize() / MEASURED_SIDE, 2);
+        return run.draftSteps() == 0
+                ? 0
+                : Measured.STEP * Math.pow((double) run.geometry().draftSize() / MEASURED_SIDE, 2);
     }
 
     /** Returns a rough text, such as "about 40 minutes" or "about 3 hours". */

@@ -14,6 +14,7 @@ import org.asyndgan.imaging.dataset.IntensityCurve;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.Frame;
 import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.networks.RunNetworks;
 import org.asyndgan.nn.architecture.UNet;
 import org.asyndgan.protocol.RoundNetwork;
 import org.asyndgan.protocol.RunSettings;
@@ -73,15 +74,15 @@ class UNetInputTest {
         assertThat(inputAfter(old, SYNTHETIC).of(image)).isEqualTo(image);
         assertThat(colours(COLOUR.with("segmentation.normalization", "GENERATOR"), picture))
                 .isEqualTo(picture);
-        assertThat(old.uNet().parameterCount()).isEqualTo(new UNet(1, 2, 4, 1).parameterCount());
+        assertThat(new RunNetworks(old).uNet().parameterCount()).isEqualTo(new UNet(1, 2, 4, 1).parameterCount());
     }
 
     @Test
     void trainsAndPredictsWithTheSameInput() {
         RunSettings run = CT.with("segmentation.augmentation", "none");
         List<FloatTensor> shown = new ArrayList<>();
-        var network = new WatchedNetwork(run.uNet().open(1), batch -> shown.add(batch.row(0)));
-        try (var uNet = new SegmentationTraining(run, List.of(), network, run.uNet()::optimizer)) {
+        var network = new WatchedNetwork(new RunNetworks(run).uNet().open(1), batch -> shown.add(batch.row(0)));
+        try (var uNet = new SegmentationTraining(run, List.of(), network, new RunNetworks(run).uNet()::optimizer)) {
             uNet.learnFrom(SYNTHETIC);
             uNet.step();
             uNet.predict(List.of(SYNTHETIC.getFirst().image()));

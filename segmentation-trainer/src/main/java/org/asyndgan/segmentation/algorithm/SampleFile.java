@@ -56,7 +56,7 @@ public final class SampleFile implements AutoCloseable {
         this.channels = run.channels();
         this.side = run.image().size();
         this.run = run;
-        this.file = new ScratchFile(folder, run.bytesPerSample(), ErrorCode.DATASET_NOT_WRITTEN);
+        this.file = new ScratchFile(folder, run.geometry().bytesPerSample(), ErrorCode.DATASET_NOT_WRITTEN);
     }
 
     /**
@@ -124,7 +124,8 @@ public final class SampleFile implements AutoCloseable {
         if (!isWhole()) {
             throw new IllegalStateException("Only " + gathered + " of " + expected() + " samples have arrived");
         }
-        return new LazyList<>(gathered, index -> decode(file.read(index, run.bytesPerSample()), run));
+        return new LazyList<>(
+                gathered, index -> decode(file.read(index, run.geometry().bytesPerSample()), run));
     }
 
     /** The {@link #samples} by volume; empty if they are pictures or unrelated slices. */

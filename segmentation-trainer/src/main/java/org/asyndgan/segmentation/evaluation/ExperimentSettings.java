@@ -10,6 +10,7 @@ import org.asyndgan.imaging.dataset.DatasetFolder;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.Split;
 import org.asyndgan.imaging.inspect.DatasetSummary;
+import org.asyndgan.networks.RunNetworks;
 import org.asyndgan.nn.backend.Engine;
 import org.asyndgan.protocol.RunSettings;
 
@@ -64,7 +65,7 @@ public record ExperimentSettings(RunSettings run, DatasetFolder data, DatasetSum
         Map<String, String> all = new TreeMap<>();
         run.values().forEach((path, value) -> all.put(path, value.toString()));
         all.keySet().removeAll(Set.of("name", "seed"));
-        all.put("u-net-patch", Integer.toString(run.uNetFrame().rows()));
+        all.put("u-net-patch", Integer.toString(new RunNetworks(run).uNetFrame().rows()));
         all.put("u-net-method", Integer.toString(U_NET_METHOD));
         for (DatasetSummary.Site site : summary.sites()) {
 

@@ -40,6 +40,7 @@ import org.asyndgan.imaging.volume.Listing;
 import org.asyndgan.imaging.volume.Plane;
 import org.asyndgan.imaging.volume.Radiograph;
 import org.asyndgan.imaging.volume.VolumeFiles;
+import org.asyndgan.networks.RunNetworks;
 import org.asyndgan.nn.network.Network;
 import org.asyndgan.nn.network.StateDictionary;
 import org.asyndgan.protocol.RunSettings;
@@ -89,7 +90,7 @@ public record Prediction(
         if (!legend.legend().fits(run.classTable())) {
             throw unusable("their legend does not fit their classes", null);
         }
-        try (Network network = run.uNet().open(0)) {
+        try (Network network = new RunNetworks(run).uNet().open(0)) {
             assign(file, network);
             List<String> failures = new ArrayList<>();
             List<String> skipped = new ArrayList<>();

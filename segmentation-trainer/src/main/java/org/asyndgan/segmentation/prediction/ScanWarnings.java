@@ -87,7 +87,7 @@ record ScanWarnings(RunSettings run, Optional<BrightnessRange> brightness) {
             warnings.add("The pixels are much coarser than the network's " + image.spacing()
                     + " mm, so small structures may be missed.");
         }
-        if (run.asksForVolumes() && scan.spacing()[0] > MAX_THICKENING * image.sliceSpacing()) {
+        if (run.geometry().asksForVolumes() && scan.spacing()[0] > MAX_THICKENING * image.sliceSpacing()) {
             warnings.add("The slices are much thicker than the " + image.sliceSpacing()
                     + " mm of the training, so outlines may be poor.");
         }

@@ -103,7 +103,7 @@ public final class SegmentationTrainer implements WorkerRole {
         boolean willWrite =
                 writer.isPresent() && Files.notExists(context.state().resolve(ModelFiles.NETWORK));
         long bytes = (willWrite ? SampleFile.COPIES_WHEN_WRITTEN : 1L)
-                * run.bytesPerSample()
+                * run.geometry().bytesPerSample()
                 * run.samples(areImagesKnown ? run.discriminator().totalWeight() : 0);
         LOG.info(
                 "The U-Net needs {}, and the data set {} MiB of disk space",

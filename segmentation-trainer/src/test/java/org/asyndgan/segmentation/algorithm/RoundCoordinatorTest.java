@@ -16,6 +16,7 @@ import org.asyndgan.base.FloatTensor;
 import org.asyndgan.imaging.intensity.ClassChannel;
 import org.asyndgan.imaging.intensity.IntensityVerdict;
 import org.asyndgan.imaging.intensity.SyntheticMedians;
+import org.asyndgan.networks.RunNetworks;
 import org.asyndgan.protocol.RoundNetwork;
 import org.asyndgan.protocol.RoundReply;
 import org.asyndgan.protocol.RunSettings;
@@ -369,7 +370,7 @@ class RoundCoordinatorTest implements TrainerRoundLog {
     }
 
     private static FloatTensor constant(double value) {
-        return FloatTensor.generate(i -> value, RUN.uNet().parameterCount());
+        return FloatTensor.generate(i -> value, new RunNetworks(RUN).uNet().parameterCount());
     }
 
     @Override

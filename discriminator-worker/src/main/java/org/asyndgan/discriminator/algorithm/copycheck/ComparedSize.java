@@ -14,7 +14,7 @@ import org.asyndgan.protocol.RunSettings;
 record ComparedSize(int size, int patch) {
 
     static ComparedSize ofPatches(RunSettings run) {
-        return new ComparedSize(run.image().size(), run.patchSize());
+        return new ComparedSize(run.image().size(), run.geometry().patchSize());
     }
 
     static ComparedSize whole(int size) {

@@ -67,12 +67,12 @@ public final class CopyFinder {
 
     /** Returns a finder for whole images at the draft's size. */
     public static CopyFinder forDrafts(RunSettings run, SharedMasks masks) {
-        return new CopyFinder(run, masks, ComparedSize.whole(run.draftSize()), masks::draftSample);
+        return new CopyFinder(run, masks, ComparedSize.whole(run.geometry().draftSize()), masks::draftSample);
     }
 
     /** Like {@link #forDrafts}, but with central crops, because random ones would hide that two real images are alike. */
     public static CopyFinder forCentres(RunSettings run, SharedMasks masks) {
-        return new CopyFinder(run, masks, ComparedSize.whole(run.draftSize()), masks::centredDraftSample);
+        return new CopyFinder(run, masks, ComparedSize.whole(run.geometry().draftSize()), masks::centredDraftSample);
     }
 
     /** Whether an image that was generated for one of the site's masks copies a real one. For a finder {@link #forDrafts}. */

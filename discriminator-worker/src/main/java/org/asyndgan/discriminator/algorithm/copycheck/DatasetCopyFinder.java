@@ -27,7 +27,7 @@ public final class DatasetCopyFinder {
     public DatasetCopyFinder(RunSettings run, SharedMasks masks) {
         var size = ComparedSize.whole(GreyGrid.SIDE);
         this.inPlace = new CopyFinder(run, masks, size, masks.cached(id -> onGrid(unhidden(masks.clearedSample(id)))));
-        this.stretched = run.cropsDrafts()
+        this.stretched = run.geometry().cropsDrafts()
                 ? Optional.of(
                         new CopyFinder(run, masks, size, masks.cached(id -> tissueOf(unhidden(masks.draftSample(id))))))
                 : Optional.empty();

@@ -104,7 +104,7 @@ final class DenoiserData {
 
     private DraftSlice augmented(DraftSlice slice, SplittableRandom random) {
         Dihedral symmetry = run.image().symmetry().sample(random);
-        Warp warp = warp(run.draftSize(), random);
+        Warp warp = warp(run.geometry().draftSize(), random);
         return slice.transformed(symmetry::of, symmetry::of).transformed(warp::bicubic, warp::majority);
     }
 

@@ -85,7 +85,10 @@ public record DenoiserPlan(
     /** Estimates the memory of a training: two networks per half, the pre-trained one, the optimiser's vectors, the checkpoints and a snapshot. */
     public static MemoryEstimate memory(RunSettings run) {
         Denoiser architecture = architectureOf(run);
-        MemoryEstimate network = architecture.memory(DenoiserData.BATCH_SIZE, run.draftSize(), run.draftSize());
+        MemoryEstimate network = architecture.memory(
+                DenoiserData.BATCH_SIZE,
+                run.geometry().draftSize(),
+                run.geometry().draftSize());
         return network.plus(network)
                 .plus(network)
                 .plus(network)

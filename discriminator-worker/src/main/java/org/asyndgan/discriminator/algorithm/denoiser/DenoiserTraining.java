@@ -156,7 +156,7 @@ public final class DenoiserTraining implements AutoCloseable {
     private TrainedDenoiser restoreResult(Snapshot<State> snapshot) {
         Result saved = snapshot.state().result();
         int channels = plan.run().channels();
-        int side = plan.run().draftSize();
+        int side = plan.run().geometry().draftSize();
         FloatTensor images = FloatTensor.adopt(
                 snapshot.tensor(RECONSTRUCTIONS), saved.closest().size(), channels, side, side);
         List<Reconstruction> closest = new ArrayList<>();

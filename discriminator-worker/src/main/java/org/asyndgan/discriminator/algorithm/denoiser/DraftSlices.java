@@ -34,9 +34,10 @@ public final class DraftSlices {
         this.run = run;
         this.masks = masks;
         this.rare = rare;
-        this.side = run.draftSize();
+        this.side = run.geometry().draftSize();
         Map<Long, List<String>> idsByVolume = masks.ids().stream()
-                .filter(id -> run.hasSliceContext() && masks.positionOf(id).isPresent())
+                .filter(id ->
+                        run.geometry().hasSliceContext() && masks.positionOf(id).isPresent())
                 .sorted(Comparator.comparingInt(id -> positionOf(id).index()))
                 .collect(Collectors.groupingBy(id -> positionOf(id).volume()));
         idsByVolume.forEach((volume, ids) -> volumes.put(

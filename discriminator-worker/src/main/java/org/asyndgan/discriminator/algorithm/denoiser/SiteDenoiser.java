@@ -71,7 +71,11 @@ public final class SiteDenoiser implements Responder, AutoCloseable {
         if (step >= run.draftSteps()) {
             return Optional.of("is a draft batch of step " + step + ", but the draft ends at step " + run.draftSteps());
         }
-        return loaded.get().denoiser().slices().masks().faultOf(batch, run.draftBatchShape());
+        return loaded.get()
+                .denoiser()
+                .slices()
+                .masks()
+                .faultOf(batch, run.geometry().draftBatchShape());
     }
 
     /** Returns the batch with the denoised images, because an attacker need not send back what it has reconstructed. */

@@ -17,7 +17,9 @@ public record AugmentedSample(TrainingSample original, DiscriminatorAugmentation
     /** Chooses the augmentation at random, if the run has any. */
     static AugmentedSample of(RunSettings run, TrainingSample sample, SplittableRandom random) {
         return run.discriminator().augmented()
-                ? new AugmentedSample(sample, DiscriminatorAugmentation.sample(random, run.patchSize()))
+                ? new AugmentedSample(
+                        sample,
+                        DiscriminatorAugmentation.sample(random, run.geometry().patchSize()))
                 : unchanged(sample);
     }
 

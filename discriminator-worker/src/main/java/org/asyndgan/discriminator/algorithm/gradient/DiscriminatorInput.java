@@ -6,6 +6,7 @@ import java.util.stream.Stream;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.Unlabelled;
+import org.asyndgan.networks.RunNetworks;
 import org.asyndgan.nn.architecture.InputLayout;
 import org.asyndgan.nn.graph.NamedTensors;
 import org.asyndgan.nn.network.Network;
@@ -27,7 +28,7 @@ public final class DiscriminatorInput {
                 stack(samples.stream().map(sample -> sample.unlabelled().blanked(sample.image(), -1)));
         this.masks = stack(samples.stream()
                 .map(sample -> sample.unlabelled().blanked(sample.labels().oneHot(), 0)));
-        this.layout = run.discriminatorNetwork().inputs();
+        this.layout = new RunNetworks(run).discriminator().inputs();
         this.tensors = layout.of(masks, images);
         this.changes = augmented.stream().map(AugmentedSample::augmentation).toList();
         this.unlabelled = samples.stream().map(TrainingSample::unlabelled).toList();

@@ -8,6 +8,7 @@ import org.asyndgan.base.FloatTensor;
 import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.Grey;
+import org.asyndgan.networks.RunNetworks;
 import org.asyndgan.nn.device.DiscriminatorBatch;
 import org.asyndgan.nn.loss.DiscriminatorLoss;
 import org.asyndgan.nn.loss.HalfLoss;
@@ -94,7 +95,7 @@ public final class SiteDiscriminator implements Responder {
         this.masks = masks;
         this.realSamples = realSamples;
         this.warmUp = warmUp;
-        this.loss = run.discriminatorNetwork().loss(run.loss(), masks.pixels());
+        this.loss = new RunNetworks(run).discriminator().loss(run.loss(), masks.pixels());
         this.isGreyInRgb = GreyProjection.isNeeded(run, masks);
     }
 
@@ -174,7 +175,8 @@ public final class SiteDiscriminator implements Responder {
 
     private void descend() {
         optimizer.step(Math.max(
-                MIN_LEARNING_RATE, run.discriminatorRate().at(answers, run.expectedGradients(masks.images()))));
+                MIN_LEARNING_RATE,
+                new RunNetworks(run).discriminatorRate().at(answers, run.expectedGradients(masks.images()))));
         ahead = Optional.empty();
         prepared = Optional.empty();
         steps++;
@@ -251,7 +253,7 @@ public final class SiteDiscriminator implements Responder {
 
     /** Returns the reason to refuse a batch, if any. These rules keep an untrusted generator from steering D. */
     private Optional<String> faultOf(SyntheticBatch batch) {
-        Optional<String> misfit = masks.faultOf(batch, run.batchShape());
+        Optional<String> misfit = masks.faultOf(batch, run.geometry().batchShape());
         if (misfit.isPresent()) {
             return misfit;
         }

@@ -112,13 +112,14 @@ public final class SharedMasks {
                 int first = dataset.firstSlice(caseIndex);
                 long window = seed.at((long) first * viewsPerCase + view).value();
                 // Further views would show the centre the same volume again.
-                Optional<SlicePosition> slice =
-                        run.asksForVolumes() && view == 0 ? Optional.of(position(caseIndex, secret)) : Optional.empty();
+                Optional<SlicePosition> slice = run.geometry().asksForVolumes() && view == 0
+                        ? Optional.of(position(caseIndex, secret))
+                        : Optional.empty();
                 String id = id("asyndgan mask", secret, number);
                 views.put(id, new View(caseIndex, window, slice));
                 SharedMask mask = shared(id);
                 addToTotals(mask, seed.at("patch").at(number));
-                if (slice.isPresent() || !run.asksForVolumes()) {
+                if (slice.isPresent() || !run.geometry().asksForVolumes()) {
                     census.add(caseIndex, mask.labels(), mask.incomplete());
                 }
             }
@@ -169,7 +170,7 @@ public final class SharedMasks {
     private void addToTotals(SharedMask mask, Seed seed) {
         packedBytes += mask.packedBytes();
         var unknown = new Unlabelled(Map.of(), mask.unknown().orElse(null));
-        int[] counts = Crop.classFirst(mask.labels(), unknown, run.patchSize(), seed.random())
+        int[] counts = Crop.classFirst(mask.labels(), unknown, run.geometry().patchSize(), seed.random())
                 .of(mask.labels())
                 .histogram();
         pixels = Arrays.copyOf(pixels, counts.length);
@@ -256,7 +257,7 @@ public final class SharedMasks {
         View view = views.get(id);
         LabelMap mask = mask(view, whole());
         Unlabelled unlabelled = unlabelled(view, whole());
-        Optional<LabelMap> unknown = run.hasPatches()
+        Optional<LabelMap> unknown = run.geometry().hasPatches()
                 ? Optional.ofNullable(unknownToGan(unlabelled, mask).pixelsOrNull())
                 : Optional.empty();
         return new SharedMask(
@@ -350,7 +351,7 @@ public final class SharedMasks {
     /** Samples a patch of a mask, by the rule by which the centre samples those of the synthetic images. */
     public MaskUse randomUse(String mask, Dihedral flip, SplittableRandom random) {
         var use = new MaskUse(mask, flip.element());
-        if (!run.hasPatches()) {
+        if (!run.geometry().hasPatches()) {
             return use;
         }
         View view = views.get(mask);
@@ -449,8 +450,9 @@ public final class SharedMasks {
         View view = views.get(use.mask());
         FieldOfView field = dataset.fieldOfView(view.caseIndex());
         return view.slice()
-                .map(slice -> grids.computeIfAbsent(slice.volume(), volume -> run.draftGrid(field, volumeOf(view))))
-                .orElseGet(() -> run.draftGrid(field))
+                .map(slice -> grids.computeIfAbsent(
+                        slice.volume(), volume -> run.geometry().draftGrid(field, volumeOf(view))))
+                .orElseGet(() -> run.geometry().draftGrid(field))
                 .flipped(new Dihedral(use.flip()));
     }
 

@@ -74,7 +74,8 @@ public final class SmallSite {
     /** A draft batch of uniform noise, under the first patient's mask. */
     public static SyntheticBatch draft(RunSettings run, SharedMasks masks, int step) {
         var random = new SplittableRandom(step);
-        FloatTensor images = FloatTensor.generate(i -> random.nextDouble(-0.3, 0.3), run.draftBatchShape());
+        FloatTensor images = FloatTensor.generate(
+                i -> random.nextDouble(-0.3, 0.3), run.geometry().draftBatchShape());
         return new SyntheticBatch(
                 new BatchId(masks.site(), step),
                 new GeneratorVersion(1, step),

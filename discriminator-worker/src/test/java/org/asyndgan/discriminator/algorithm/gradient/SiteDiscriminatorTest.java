@@ -151,7 +151,7 @@ class SiteDiscriminatorTest {
                     new BatchId(TinySite.MERCY, 0),
                     GeneratorVersion.INITIAL,
                     masks,
-                    FloatTensor.zeros(run.batchShape()));
+                    FloatTensor.zeros(run.geometry().batchShape()));
             return (SiteCorrection) local.discriminator().answer(batch);
         }
     }

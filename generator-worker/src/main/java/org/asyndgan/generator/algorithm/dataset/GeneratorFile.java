@@ -17,6 +17,7 @@ import org.asyndgan.imaging.image.FieldOfView;
 import org.asyndgan.imaging.image.PackedLabels;
 import org.asyndgan.imaging.mask.MaskComparison;
 import org.asyndgan.imaging.mask.MaskLimits;
+import org.asyndgan.networks.RunNetworks;
 import org.asyndgan.nn.diffusion.NoiseSchedule;
 import org.asyndgan.protocol.GeneratorVersion;
 import org.asyndgan.protocol.RunSettings;
@@ -75,7 +76,7 @@ public record GeneratorFile(
             }
             RunSettings run = RunSettings.fromStoredJson(path, contents.run());
             // The upscaler comes from this build, and not from the file.
-            if (!run.hasBuiltInWeights()) {
+            if (!new RunNetworks(run).hasBuiltInWeights()) {
                 throw new CodedException(
                         ErrorCode.GENERATOR_FILE_UNUSABLE,
                         path

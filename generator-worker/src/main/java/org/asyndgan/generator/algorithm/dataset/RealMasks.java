@@ -59,7 +59,7 @@ record RealMasks(
             sites.forEach(site -> shared.put(site, library.singles(site)));
         }
         List<String> warnings = new ArrayList<>();
-        if (run.asksForVolumes() && !unordered.isEmpty()) {
+        if (run.geometry().asksForVolumes() && !unordered.isEmpty()) {
             warnings.add("Warning: the sites " + unordered + " shared no slice order, so "
                     + (areVolumes
                             ? "their cases have the shapes of " + shared.keySet() + "."
@@ -77,7 +77,7 @@ record RealMasks(
     private static Map<SiteId, List<SharedCase>> volumes(
             RunSettings run, MaskLibrary library, Collection<SiteId> sites) {
         Map<SiteId, List<SharedCase>> shared = new TreeMap<>();
-        for (SiteId site : run.asksForVolumes() ? sites : List.<SiteId>of()) {
+        for (SiteId site : run.geometry().asksForVolumes() ? sites : List.<SiteId>of()) {
             List<SharedCase> volumes = library.volumes(site);
             if (volumes.stream().anyMatch(volume -> volume.mask().depth() > 1)) {
                 shared.put(site, volumes);

@@ -23,6 +23,7 @@ import org.asyndgan.generator.algorithm.mask.DraftMask;
 import org.asyndgan.generator.algorithm.mask.MaskLibrary;
 import org.asyndgan.imaging.image.EightBit;
 import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.networks.RunNetworks;
 import org.asyndgan.nn.diffusion.DenoiserTrainer;
 import org.asyndgan.nn.diffusion.DenoisingNetwork;
 import org.asyndgan.nn.diffusion.Diffusion;
@@ -90,7 +91,7 @@ public final class DraftTraining {
         this.run = run;
         this.masks = masks;
         this.seed = new Seed(run.seed()).at("draft");
-        this.batchSize = run.draftBatchShape()[0];
+        this.batchSize = run.geometry().draftBatchShape()[0];
         this.network = network;
         this.pretrained = pretrained;
         this.trainer = new DenoiserTrainer(network, DenoiserTrainer.Rates.FINE_TUNING);
@@ -211,8 +212,8 @@ public final class DraftTraining {
         FloatTensor unguided = NoisySample.stack(answered, NoisySample::denoised);
         NoisyBatch input = inputOf(answered, Collections.nCopies(answered.size(), style));
         NoisyBatch asAtSite = input.with(withoutMissingChannels(input, unguided), input.sigmas());
-        FloatTensor guided = run.draft()
-                .guidanceRule()
+        FloatTensor guided = new RunNetworks(run)
+                .guidance()
                 .apply(
                         unguided,
                         input.sigmas(),
@@ -423,7 +424,12 @@ public final class DraftTraining {
         if (summary.uses().isEmpty()) {
             return List.of();
         }
-        int[] shape = {summary.uses().size(), run.channels(), run.draftSize(), run.draftSize()};
+        int[] shape = {
+            summary.uses().size(),
+            run.channels(),
+            run.geometry().draftSize(),
+            run.geometry().draftSize()
+        };
         FloatTensor images = FloatTensor.adopt(tensors.apply(PREFIX + "images." + summary.site()), shape);
         FloatTensor denoised = FloatTensor.adopt(tensors.apply(PREFIX + "denoised." + summary.site()), shape);
         return IntStream.range(0, shape[0])

@@ -19,6 +19,8 @@ import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.LazyList;
 import org.asyndgan.generator.algorithm.image.GeneratorInput;
+import org.asyndgan.networks.GeneratorPasses;
+import org.asyndgan.networks.RunNetworks;
 import org.asyndgan.nn.architecture.GeneratorArchitecture;
 import org.asyndgan.nn.architecture.GeneratorArchitecture.Condition;
 import org.asyndgan.nn.backend.StoredVector;
@@ -195,7 +197,7 @@ final class AdversarialTraining {
 
     private FloatTensor forward(List<BatchId> batches, long version) {
         List<List<Row>> rows = batches.stream().map(rowsOf).toList();
-        GeneratorArchitecture architecture = run.generatorNetwork();
+        GeneratorArchitecture architecture = new RunNetworks(run).generator();
         List<Condition> conditions =
                 rows.stream().flatMap(List::stream).map(Row::condition).toList();
         var all = new GeneratorInput(architecture, conditions);
@@ -215,7 +217,8 @@ final class AdversarialTraining {
 
     /** Async gradients arrive one by one, so each batch has its own pass, which can then be reused. */
     private <T> List<List<T>> inPasses(List<T> batches) {
-        return LazyList.partition(batches, run.mode() == FoldMode.ASYNC ? 1 : run.rowsPerPass() / run.batchSize());
+        return LazyList.partition(
+                batches, run.mode() == FoldMode.ASYNC ? 1 : new GeneratorPasses(run).rowsPerPass() / run.batchSize());
     }
 
     /** Returns the network with the moving average of its weights, until the next call of another method. */

@@ -1,7 +1,7 @@
 package org.asyndgan.generator.algorithm.folding;
 
 import java.util.List;
-import org.asyndgan.nn.architecture.GeneratorKind;
+import org.asyndgan.base.method.GeneratorKind;
 import org.asyndgan.protocol.BatchId;
 import org.asyndgan.protocol.FoldRecord.Fold;
 import org.asyndgan.protocol.RunSettings;

@@ -22,6 +22,7 @@ import org.asyndgan.generator.algorithm.image.DraftStyle;
 import org.asyndgan.generator.algorithm.image.GeneratorInput;
 import org.asyndgan.generator.algorithm.image.Style;
 import org.asyndgan.generator.algorithm.mask.MaskLibrary;
+import org.asyndgan.networks.RunNetworks;
 import org.asyndgan.nn.architecture.GeneratorArchitecture.Condition;
 import org.asyndgan.nn.backend.Engine;
 import org.asyndgan.nn.diffusion.DenoisingNetwork;
@@ -76,12 +77,14 @@ public final class CentralGenerator implements AutoCloseable {
 
     /** Creates a generator that is trained with its architecture's optimiser. */
     public static CentralGenerator of(RunSettings run, Network network) {
-        return new CentralGenerator(run, network, run.generatorNetwork().optimizer(network.parameters()));
+        return new CentralGenerator(
+                run, network, new RunNetworks(run).generator().optimizer(network.parameters()));
     }
 
     /** The network that the discriminators train, initialised from its seed. The caller closes it. */
     public static Network network(RunSettings run) {
-        return run.generatorNetwork()
+        return new RunNetworks(run)
+                .generator()
                 .open(new Seed(run.seed()).at("generator weights").value());
     }
 

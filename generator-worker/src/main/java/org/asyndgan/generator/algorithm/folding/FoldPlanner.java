@@ -182,7 +182,9 @@ public final class FoldPlanner {
     }
 
     private long maxBatches(RunStage stage) {
-        int[] shape = stage == RunStage.DRAFTING ? run.draftBatchShape() : run.batchShape();
+        int[] shape = stage == RunStage.DRAFTING
+                ? run.geometry().draftBatchShape()
+                : run.geometry().batchShape();
         return Math.max(1, MAX_ELEMENTS / FloatTensor.elements(shape));
     }
 

@@ -5,6 +5,8 @@ import org.asyndgan.generator.algorithm.image.DraftSampler;
 import org.asyndgan.generator.algorithm.image.DraftStyle;
 import org.asyndgan.generator.algorithm.mask.MaskLibrary;
 import org.asyndgan.imaging.image.SliceContext;
+import org.asyndgan.networks.GeneratorPasses;
+import org.asyndgan.networks.RunNetworks;
 import org.asyndgan.nn.architecture.Upscaler;
 import org.asyndgan.nn.backend.MemoryEstimate;
 import org.asyndgan.nn.diffusion.Denoiser;
@@ -27,8 +29,9 @@ public final class GeneratorMemory {
         boolean waitsForAll = run.mode() == FoldMode.SYNC && run.quorum() == 0 && run.deadline() == 0;
         int staleness = run.allowedStaleness(sites);
         int earlier = waitsForAll ? 0 : Math.min(staleness, staleness / RunSettings.STALENESS_PER_OPEN_BATCH + sites);
-        MemoryEstimate adversarial = run.generatorMemory(run.rowsPerPass())
-                .plus(run.generatorNetwork().memoryOfVersions(2 + earlier))
+        MemoryEstimate adversarial = new GeneratorPasses(run)
+                .memory(new GeneratorPasses(run).rowsPerPass())
+                .plus(new RunNetworks(run).generator().memoryOfVersions(2 + earlier))
                 .plusImages(MaskLibrary.maxIndexBytes(run, sites));
         return DraftStyle.architecture(run)
                 .map(draft -> adversarial.plus(ofDraft(draft, run, sites)))
@@ -37,7 +40,7 @@ public final class GeneratorMemory {
 
     /** The networks that generate cases after the run. */
     public static MemoryEstimate ofRendering(RunSettings run) {
-        MemoryEstimate generator = run.generatorMemory(1);
+        MemoryEstimate generator = new GeneratorPasses(run).memory(1);
         return DraftStyle.architecture(run)
                 .map(draft -> generator.plus(ofSampling(draft, run)))
                 .orElse(generator);
@@ -45,9 +48,9 @@ public final class GeneratorMemory {
 
     /** One network trains, one guides and one samples. The buffer is freed before the pool of drafts fills. */
     private static MemoryEstimate ofDraft(Denoiser draft, RunSettings run, int sites) {
-        long pixels = (long) run.draftSize() * run.draftSize();
+        long pixels = (long) run.geometry().draftSize() * run.geometry().draftSize();
         long image = pixels * run.channels() * Float.BYTES;
-        long context = (long) SliceContext.none(run.draftSize()).size() * Float.BYTES;
+        long context = (long) SliceContext.none(run.geometry().draftSize()).size() * Float.BYTES;
         // A sample has a mask, a context, a noisy image and a denoised one. A snapshot copies one kind of image at a
         // time.
         long buffer = DraftTraining.maxSamples(sites) * (pixels + context + 3 * image);
@@ -60,7 +63,7 @@ public final class GeneratorMemory {
     }
 
     private static MemoryEstimate ofSampling(Denoiser draft, RunSettings run) {
-        int side = run.draftSize();
+        int side = run.geometry().draftSize();
         long image = (long) side * side * run.channels() * Float.BYTES;
         return draftNetwork(draft, run)
                 .plus(new Upscaler().memory(run.channels(), side, side))
@@ -68,6 +71,9 @@ public final class GeneratorMemory {
     }
 
     private static MemoryEstimate draftNetwork(Denoiser draft, RunSettings run) {
-        return draft.memory(run.draftBatchShape()[0], run.draftSize(), run.draftSize());
+        return draft.memory(
+                run.geometry().draftBatchShape()[0],
+                run.geometry().draftSize(),
+                run.geometry().draftSize());
     }
 }

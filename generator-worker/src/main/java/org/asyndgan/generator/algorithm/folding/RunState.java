@@ -11,7 +11,8 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
-import org.asyndgan.nn.architecture.GeneratorKind;
+import org.asyndgan.base.method.GeneratorKind;
+import org.asyndgan.networks.RunNetworks;
 import org.asyndgan.protocol.BatchId;
 import org.asyndgan.protocol.FoldMode;
 import org.asyndgan.protocol.FoldRecord;
@@ -112,7 +113,7 @@ public record RunState(
      * and not their current number, which a site could lower by stalling.
      */
     public double learningRate(RunSettings run) {
-        double rate = run.rate().at(adversarialSteps(), run.steps() - draftSteps);
+        double rate = new RunNetworks(run).generatorRate().at(adversarialSteps(), run.steps() - draftSteps);
         if (run.generator().kind() == GeneratorKind.TRANSPOSED || run.mode() == FoldMode.SYNC) {
             return rate;
         }

@@ -46,7 +46,7 @@ final class CaseDrafts {
         this.networks = networks;
         this.depth = mask.depth();
         List<LabelMap> slices = new LazyList<>(depth, mask::slice);
-        this.grid = run.draftGrid(mask.fieldOfView(), style.draft().hasContext() ? slices : List.of());
+        this.grid = run.geometry().draftGrid(mask.fieldOfView(), style.draft().hasContext() ? slices : List.of());
         double distance = distance(run, grid);
         CouplingKind kind = run.draft().coupling();
         int stride = kind == CouplingKind.PIXELS ? 1 : (int) Math.max(1, Math.round(1 / distance));

@@ -19,6 +19,8 @@ import org.asyndgan.imaging.image.Crop;
 import org.asyndgan.imaging.image.EightBit;
 import org.asyndgan.imaging.image.Frame;
 import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.networks.GeneratorPasses;
+import org.asyndgan.networks.RunNetworks;
 import org.asyndgan.nn.architecture.GeneratorArchitecture;
 import org.asyndgan.nn.architecture.GeneratorArchitecture.Condition;
 import org.asyndgan.nn.diffusion.NoiseSchedule;
@@ -61,7 +63,7 @@ public record CaseRenderer(RunSettings run, Network network, Optional<DraftNetwo
     }
 
     private static CaseRenderer open(RunSettings run, NoiseSchedule schedule) {
-        return new CaseRenderer(run, run.generatorNetwork().open(0), DraftNetworks.open(run), schedule);
+        return new CaseRenderer(run, new RunNetworks(run).generator().open(0), DraftNetworks.open(run), schedule);
     }
 
     /** Returns the current weights of both networks, with more metadata. */
@@ -90,7 +92,7 @@ public record CaseRenderer(RunSettings run, Network network, Optional<DraftNetwo
             List<Order> cases,
             Function<Stages, List<TrainingSample>> stage,
             BiPredicate<Order, List<TrainingSample>> consumer) {
-        int threads = draft.isPresent() ? run.generatorMemory(1).copiesAtOnce() : 1;
+        int threads = draft.isPresent() ? new GeneratorPasses(run).memory(1).copiesAtOnce() : 1;
         BiFunction<CaseRenderer, Order, List<TrainingSample>> rendering =
                 (renderer, one) -> inEightBits(stage.apply(renderer.stages(one.mask(), one.style(), one.seed())));
         if (threads == 1) {
@@ -178,7 +180,7 @@ public record CaseRenderer(RunSettings run, Network network, Optional<DraftNetwo
     }
 
     private FloatTensor refined(Condition condition) {
-        return network.forward(run.generatorNetwork().inputs(condition), condition.seed())
+        return network.forward(new RunNetworks(run).generator().inputs(condition), condition.seed())
                 .get(GeneratorArchitecture.IMAGE)
                 .row(0);
     }

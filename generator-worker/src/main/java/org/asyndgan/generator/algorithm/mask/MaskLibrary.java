@@ -75,7 +75,7 @@ public final class MaskLibrary {
 
     /** The heap that the index needs, in bytes, if every site shares as many masks as it may. */
     public static long maxIndexBytes(RunSettings run, int sites) {
-        return (3L * Integer.BYTES + 4L * Long.BYTES + (run.hasSliceContext() ? MAX_CONTEXT_BYTES : 0))
+        return (3L * Integer.BYTES + 4L * Long.BYTES + (run.geometry().hasSliceContext() ? MAX_CONTEXT_BYTES : 0))
                 * SharedMask.maxPerSite(run)
                 * sites;
     }
@@ -270,7 +270,7 @@ public final class MaskLibrary {
     private MaskUse withPatch(int slot, int flip, Seed patchSeed) {
         MaskHeader header = header(slot);
         var use = new MaskUse(header.id(), flip);
-        if (header.height() <= run.patchSize()) {
+        if (header.height() <= run.geometry().patchSize()) {
             return use;
         }
         LabelMap labels = packed(slot).unpack();
@@ -291,7 +291,7 @@ public final class MaskLibrary {
         MaskHeader header = header(slotOf(site, use));
         return volumeOf(site, header)
                 .map(Volume::grid)
-                .orElseGet(() -> run.draftGrid(header.view()))
+                .orElseGet(() -> run.geometry().draftGrid(header.view()))
                 .flipped(new Dihedral(use.flip()));
     }
 
@@ -319,7 +319,8 @@ public final class MaskLibrary {
     private Map<Long, Volume> contexts(SiteId site) {
         if (of(site).contextsOrNull == null) {
             of(site).contextsOrNull = slotsByVolume(site).entrySet().stream()
-                    .filter(volume -> run.hasSliceContext() && volume.getValue().size() > 1)
+                    .filter(volume -> run.geometry().hasSliceContext()
+                            && volume.getValue().size() > 1)
                     .collect(Collectors.toMap(Map.Entry::getKey, volume -> contextOf(volume.getValue())));
         }
         return of(site).contextsOrNull;
@@ -329,7 +330,7 @@ public final class MaskLibrary {
         int[] slots = slotsByIndex.values().stream().mapToInt(slot -> slot).toArray();
         List<LabelMap> masks =
                 new LazyList<>(slots.length, i -> packed(slots[i]).unpack());
-        DraftGrid grid = run.draftGrid(header(slots[0]).view(), masks);
+        DraftGrid grid = run.geometry().draftGrid(header(slots[0]).view(), masks);
         var context = new SliceContext(
                 slotsByIndex.keySet().stream().mapToInt(index -> index).toArray(),
                 header(slots[0]).slice().orElseThrow().spacing(),

@@ -38,7 +38,8 @@ public final class FramedMaskModel {
             List<CaseMask> cases, List<FieldOfView> sizesByPatient, RunSettings run, Set<Integer> organs, Seed seed) {
         this.views = cases.stream().map(CaseMask::fieldOfView).toList();
         this.sizesByPatient = List.copyOf(sizesByPatient);
-        this.model = new MaskModel(cases, run.sliceDistance(), run.image().body(), organs, seed);
+        this.model =
+                new MaskModel(cases, run.geometry().sliceDistance(), run.image().body(), organs, seed);
     }
 
     /** See {@link MaskModel#sources}. */

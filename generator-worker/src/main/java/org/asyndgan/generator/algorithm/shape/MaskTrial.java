@@ -76,7 +76,8 @@ final class MaskTrial {
         MaskMeasures real = result.real();
         result.distances().forEach((k, distance) -> {
             Plausibility plausibility = check.plausibility(k);
-            double tolerance = Math.max(Math.max(1, check.run.sliceDistance() / 2), TOLERANCE * real.thickness(k));
+            double tolerance =
+                    Math.max(Math.max(1, check.run.geometry().sliceDistance() / 2), TOLERANCE * real.thickness(k));
             Ratios ratios = byClass.get(k);
             ratios.score.add(
                     template, Math.max(tolerance, distance), Math.max(tolerance, plausibility.realDistance(template)));

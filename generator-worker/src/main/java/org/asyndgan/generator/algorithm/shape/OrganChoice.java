@@ -71,7 +71,7 @@ public record OrganChoice(
         List<CaseMask> few = new LazyList<>(chosen.size(), i -> cases.get(chosen.get(i)));
         var check =
                 new MaskCheck(run, few, IntStream.range(0, few.size()).boxed().toList(), limits);
-        int count = run.asksForVolumes() ? SEARCH_VOLUMES : SEARCH_CASES;
+        int count = run.geometry().asksForVolumes() ? SEARCH_VOLUMES : SEARCH_CASES;
         Map<Set<Integer>, Candidate> tried = new HashMap<>();
         Function<Set<Integer>, Candidate> trial = organs ->
                 new Candidate(organs, new MaskTrial(new FramedMaskModel(few, run, organs, seed)::sample, check, count));

@@ -48,7 +48,7 @@ final class Outline {
         Map<Integer, Outline> outlines = new TreeMap<>();
         traced.forEach((k, voxels) -> {
             int[] kept = thinned(voxels.build().toArray(), Math.max(MIN_POINTS, MAX_POINTS_PER_MASK / traced.size()));
-            outlines.put(k, new Outline(mask, kept, labels, run.sliceDistance()));
+            outlines.put(k, new Outline(mask, kept, labels, run.geometry().sliceDistance()));
         });
         return outlines;
     }

@@ -55,7 +55,7 @@ class DraftTrainingTest {
             "ALL_LEVELS",
             "image.channels",
             List.of("T1", "T2")));
-    private static final int[] SHAPE = RUN.draftBatchShape();
+    private static final int[] SHAPE = RUN.geometry().draftBatchShape();
     private static final int ROWS = SHAPE[0];
 
     @ParameterizedTest

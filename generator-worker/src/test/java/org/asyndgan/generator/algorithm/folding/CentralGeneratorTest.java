@@ -18,6 +18,7 @@ import org.asyndgan.generator.algorithm.dataset.MaskProgress;
 import org.asyndgan.generator.algorithm.dataset.SyntheticDataset;
 import org.asyndgan.generator.algorithm.image.GeneratorInput;
 import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.networks.GeneratorPasses;
 import org.asyndgan.nn.network.Network;
 import org.asyndgan.protocol.BatchId;
 import org.asyndgan.protocol.CopyCheckStatus;
@@ -110,7 +111,7 @@ public class CentralGeneratorTest {
         new SyntheticDataset(generator, new DatasetPlanner(generator.run(), generator.masks(), MaskProgress.NONE))
                 .samples(0, samples -> true);
 
-        assertThat(passes).allMatch(pass -> 4 * pass.dim(0) <= RUN.rowsPerPass());
+        assertThat(passes).allMatch(pass -> 4 * pass.dim(0) <= new GeneratorPasses(RUN).rowsPerPass());
         assertThat(passes.stream().mapToInt(pass -> pass.dim(0)).sum()).isEqualTo(1 + 39);
     }
 

@@ -10,6 +10,7 @@ import org.asyndgan.fixture.UnpaddedMasks;
 import org.asyndgan.generator.algorithm.image.GeneratorInput;
 import org.asyndgan.generator.algorithm.image.SiteCode;
 import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.networks.RunNetworks;
 import org.asyndgan.nn.architecture.ResnetGenerator;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SharedMask;
@@ -61,7 +62,8 @@ class SiteCodeTest {
 
     private static FloatTensor input(int siteCode) {
         RunSettings run = LinearNetwork.RUN.with("seed", 1L).with("generator.siteCode", siteCode);
-        return run.generatorNetwork()
+        return new RunNetworks(run)
+                .generator()
                 .inputs(GeneratorInput.ofMask(run, MASK.labels(), MERCY, 0))
                 .get(ResnetGenerator.MASK);
     }

@@ -17,6 +17,7 @@ import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.BodyMask;
 import org.asyndgan.imaging.image.CaseMask;
 import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.networks.RunNetworks;
 import org.asyndgan.nn.diffusion.NoiseSchedule;
 import org.asyndgan.nn.network.Network;
 import org.asyndgan.protocol.RunSettings;
@@ -116,7 +117,8 @@ class CaseDraftsTest {
         List<FloatTensor> upscaled = new ArrayList<>();
         List<FloatTensor> refined = new ArrayList<>();
         var watched = new DraftNetworks(networks.denoiser(), new WatchedNetwork(networks.upscaler(), upscaled::add));
-        try (Network refiner = new WatchedNetwork(thick.generatorNetwork().open(0), refined::add)) {
+        try (Network refiner =
+                new WatchedNetwork(new RunNetworks(thick).generator().open(0), refined::add)) {
             var renderer = new CaseRenderer(thick, refiner, Optional.of(watched), NoiseSchedule.DEFAULT);
 
             List<TrainingSample> slices =

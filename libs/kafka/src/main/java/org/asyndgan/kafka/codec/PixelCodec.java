@@ -23,12 +23,16 @@ record PixelCodec(int batchSize, int channels, int size, int classes) {
 
     /** For batches and gradients, which show patches. */
     static PixelCodec ofPatches(RunSettings run) {
-        return new PixelCodec(run.batchSize(), run.channels(), run.patchSize(), run.classes());
+        return new PixelCodec(run.batchSize(), run.channels(), run.geometry().patchSize(), run.classes());
     }
 
     /** For draft batches and their answers. */
     static PixelCodec ofDrafts(RunSettings run) {
-        return new PixelCodec(run.draftBatchShape()[0], run.channels(), run.draftSize(), run.classes());
+        return new PixelCodec(
+                run.geometry().draftBatchShape()[0],
+                run.channels(),
+                run.geometry().draftSize(),
+                run.classes());
     }
 
     /** Whether a tensor claims the shape of this codec's batches. */

@@ -3,6 +3,7 @@ package org.asyndgan.kafka.codec;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import org.asyndgan.base.FloatTensor;
+import org.asyndgan.networks.RunNetworks;
 import org.asyndgan.protocol.RoundNetwork;
 import org.asyndgan.protocol.RunSettings;
 
@@ -10,7 +11,9 @@ import org.asyndgan.protocol.RunSettings;
 record WeightCodec(RunSettings run) {
 
     long bytes() {
-        return run.hasRounds() ? (long) Float.BYTES * run.uNet().parameterCount() : 0;
+        return run.hasRounds()
+                ? (long) Float.BYTES * new RunNetworks(run).uNet().parameterCount()
+                : 0;
     }
 
     ByteBuffer encode(FloatTensor weights) {

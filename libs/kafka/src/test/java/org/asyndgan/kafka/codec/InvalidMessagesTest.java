@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.List;
 import org.apache.avro.specific.SpecificRecord;
 import org.asyndgan.kafka.Decoded;
+import org.asyndgan.networks.RunNetworks;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SiteId;
 import org.asyndgan.schemas.BatchMessage;
@@ -44,7 +45,7 @@ class InvalidMessagesTest {
 
     @Test
     void networksAndReplies() {
-        int bytes = Float.BYTES * TOPICS.run().uNet().parameterCount();
+        int bytes = Float.BYTES * new RunNetworks(TOPICS.run()).uNet().parameterCount();
         var network = new Sample(
                 TOPICS.networks(MERCY),
                 new NetworkMessage(6, 0, false, 0, ByteBuffer.allocate(bytes), List.of(), false));

@@ -29,6 +29,7 @@ import org.asyndgan.imaging.mask.MaskComparison;
 import org.asyndgan.kafka.Decoded;
 import org.asyndgan.kafka.SharedStack;
 import org.asyndgan.kafka.link.TestRun;
+import org.asyndgan.networks.RunNetworks;
 import org.asyndgan.protocol.BatchId;
 import org.asyndgan.protocol.CopyCheckStatus;
 import org.asyndgan.protocol.EightBitGradient;
@@ -106,8 +107,8 @@ class RoundTripIT {
 
     @Property(tries = 2)
     void rounds(@ForAll boolean flag) {
-        FloatTensor weights =
-                FloatTensor.generate(Math::sin, topics.run().uNet().parameterCount());
+        FloatTensor weights = FloatTensor.generate(
+                Math::sin, new RunNetworks(topics.run()).uNet().parameterCount());
 
         assertRoundTrips(
                 topics.networks(MERCY),

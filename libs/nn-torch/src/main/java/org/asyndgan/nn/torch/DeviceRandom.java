@@ -1,7 +1,7 @@
 package org.asyndgan.nn.torch;
 
 import java.util.stream.LongStream;
-import org.asyndgan.nn.kernel.CounterRandom;
+import org.asyndgan.base.CounterRandom;
 import org.asyndgan.nn.layer.Dropout;
 import org.bytedeco.pytorch.Scalar;
 import org.bytedeco.pytorch.Tensor;

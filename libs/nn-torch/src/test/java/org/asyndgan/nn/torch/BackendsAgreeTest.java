@@ -7,16 +7,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.asyndgan.base.CounterRandom;
 import org.asyndgan.base.FloatTensor;
-import org.asyndgan.nn.architecture.DiscriminatorKind;
+import org.asyndgan.base.method.DiscriminatorKind;
+import org.asyndgan.base.method.GeneratorKind;
+import org.asyndgan.nn.architecture.Architectures;
 import org.asyndgan.nn.architecture.GeneratorArchitecture.Options;
-import org.asyndgan.nn.architecture.GeneratorKind;
 import org.asyndgan.nn.architecture.Refiner;
 import org.asyndgan.nn.architecture.UNet;
 import org.asyndgan.nn.architecture.Upscaler;
 import org.asyndgan.nn.backend.Engine;
 import org.asyndgan.nn.graph.NamedTensors;
-import org.asyndgan.nn.kernel.CounterRandom;
 import org.asyndgan.nn.kernel.Parameter;
 import org.asyndgan.nn.layer.BatchShape;
 import org.asyndgan.nn.network.Adam;
@@ -56,8 +57,8 @@ class BackendsAgreeTest {
 
     static Stream<Architecture> kinds() {
         return Stream.of(
-                        Stream.of(GeneratorKind.values()).map(kind -> kind.architecture(2, 1, 1, 8, 2, 0.5)),
-                        Stream.of(DiscriminatorKind.values()).map(kind -> kind.architecture(2, 1, 8, 2)),
+                        Stream.of(GeneratorKind.values()).map(kind -> Architectures.of(kind, 2, 1, 1, 8, 2, 0.5)),
+                        Stream.of(DiscriminatorKind.values()).map(kind -> Architectures.of(kind, 2, 1, 8, 2)),
                         Stream.<Architecture>of(
                                 new UNet(1, 3, 8, 2),
                                 new UNet(1, 3, 8, 1, 2),
@@ -89,7 +90,8 @@ class BackendsAgreeTest {
 
     private static Map<String, FloatTensor> afterMuonSteps(String backend) {
         Engine.use(backend, "cpu");
-        try (Network network = DiscriminatorKind.PATCH.architecture(2, 1, 8, 2).open(1)) {
+        try (Network network =
+                Architectures.of(DiscriminatorKind.PATCH, 2, 1, 8, 2).open(1)) {
             Parameters parameters = network.parameters();
             String convolutions = parameters.layout().stream()
                     .filter(tensor -> tensor.shape().size() == 4)

@@ -3,11 +3,11 @@ package org.asyndgan.nn.architecture;
 import static org.asyndgan.nn.layer.Activation.LEAKY_RELU;
 
 import java.util.Arrays;
+import org.asyndgan.base.CounterRandom;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.nn.graph.Graph;
 import org.asyndgan.nn.graph.NamedTensors;
 import org.asyndgan.nn.graph.Value;
-import org.asyndgan.nn.kernel.CounterRandom;
 import org.asyndgan.nn.kernel.Initializer;
 import org.asyndgan.nn.layer.Activation;
 import org.asyndgan.nn.layer.Conv2d.Geometry;

@@ -1,11 +1,11 @@
 package org.asyndgan.nn.architecture;
 
 import java.util.List;
-import org.asyndgan.nn.loss.AdversarialLoss;
+import org.asyndgan.base.method.AdversarialLoss;
 import org.asyndgan.nn.loss.DiscriminatorLoss;
 import org.asyndgan.nn.network.Architecture;
 
-/** A discriminator: its network, its inputs and its loss. {@link DiscriminatorKind} lists the implementations. */
+/** A discriminator: its network, its inputs and its loss. {@link Architectures} lists the implementations. */
 public interface DiscriminatorArchitecture extends Architecture {
 
     /** The inputs that the forward function declares. */

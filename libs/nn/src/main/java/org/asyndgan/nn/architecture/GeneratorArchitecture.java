@@ -6,7 +6,7 @@ import org.asyndgan.base.FloatTensor;
 import org.asyndgan.nn.graph.NamedTensors;
 import org.asyndgan.nn.network.Architecture;
 
-/** A generator: its network, and how the network's inputs are made. {@link GeneratorKind} lists the implementations. */
+/** A generator: its network, and how the network's inputs are made. {@link Architectures} lists the implementations. */
 public interface GeneratorArchitecture extends Architecture {
 
     /** The output that is sent to the sites, [B, C, H, W] in [−1, 1]. */

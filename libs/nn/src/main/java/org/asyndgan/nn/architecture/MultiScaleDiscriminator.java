@@ -2,10 +2,10 @@ package org.asyndgan.nn.architecture;
 
 import static org.asyndgan.nn.layer.Activation.LEAKY_RELU;
 
+import org.asyndgan.base.method.AdversarialLoss;
 import org.asyndgan.nn.device.DiscriminatorBatch;
 import org.asyndgan.nn.graph.Graph;
 import org.asyndgan.nn.graph.Value;
-import org.asyndgan.nn.loss.AdversarialLoss;
 import org.asyndgan.nn.loss.DiscriminatorLoss;
 import org.asyndgan.nn.loss.ProjectionLoss;
 import org.asyndgan.nn.network.Muon;

@@ -1,12 +1,12 @@
 package org.asyndgan.nn.architecture;
 
+import org.asyndgan.base.method.AdversarialLoss;
 import org.asyndgan.nn.architecture.ResnetGenerator.Init;
 import org.asyndgan.nn.device.DiscriminatorBatch;
 import org.asyndgan.nn.graph.Graph;
 import org.asyndgan.nn.graph.Value;
 import org.asyndgan.nn.layer.Activation;
 import org.asyndgan.nn.layer.Conv2d.Geometry;
-import org.asyndgan.nn.loss.AdversarialLoss;
 import org.asyndgan.nn.loss.DiscriminatorLoss;
 import org.asyndgan.nn.loss.PatchLoss;
 

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.asyndgan.base.FloatTensor;
+import org.asyndgan.base.method.GuidanceScope;
 
 /**
  * Strengthens what a denoiser has learnt since its pre-training: G(x) = P(x) + w · (D(x) − P(x)).
@@ -22,10 +23,9 @@ public record Guidance(double strength, GuidanceScope scope) {
     public static final Guidance MODERATE = new Guidance(1.6);
 
     /** No run may use more, so that the attacks cover every run. */
-    public static final int MAX_STRENGTH = 4;
 
     /** The strengths that attacks try, because which one reveals most depends on the data. The last is far above ours. */
-    public static final List<Guidance> OF_ATTACKS = List.of(NONE, MODERATE, new Guidance(MAX_STRENGTH));
+    public static final List<Guidance> OF_ATTACKS = List.of(NONE, MODERATE, new Guidance(GuidanceScope.MAX_STRENGTH));
 
     public Guidance(double strength) {
         this(strength, GuidanceScope.ALL_LEVELS);
@@ -56,7 +56,7 @@ public record Guidance(double strength, GuidanceScope scope) {
         FloatTensor guided = apply(denoised, pretrained);
         FloatTensor plain = denoised.clipped();
         List<FloatTensor> shares = IntStream.range(0, sigmas.length)
-                .mapToObj(row -> scope.shares(sigmas[row], labels.row(row)))
+                .mapToObj(row -> GuidanceShares.of(scope, sigmas[row], labels.row(row)))
                 .toList();
         int length = plain.size() / sigmas.length;
         int plane = shares.getFirst().size();

@@ -4,8 +4,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.IntFunction;
-import java.util.stream.IntStream;
 import org.asyndgan.base.FloatTensor;
+import org.asyndgan.base.method.NoiseLevels;
 
 /**
  * The noise levels at which a {@link Denoiser} is sampled, and the sampler: stochastic DPM-Solver++(2M) (Lu et al. 2022).
@@ -14,12 +14,8 @@ import org.asyndgan.base.FloatTensor;
  */
 public record NoiseSchedule(List<Float> sigmas) {
 
-    private static final double MAX_SIGMA = 6;
-    private static final double MIN_SIGMA = 0.025;
-    private static final double RHO = 7;
-
     /** The schedule with which drafts are learnt. */
-    public static final NoiseSchedule DEFAULT = karras(12);
+    public static final NoiseSchedule DEFAULT = of(NoiseLevels.OF_DRAFTS);
 
     public NoiseSchedule {
         sigmas = List.copyOf(sigmas);
@@ -35,13 +31,12 @@ public record NoiseSchedule(List<Float> sigmas) {
         }
     }
 
-    /** Returns levels from 6 down to 0.025 (Karras et al. 2022, equation 5, with ρ = 7). */
     public static NoiseSchedule karras(int levels) {
-        double first = StrictMath.pow(MAX_SIGMA, 1 / RHO);
-        double last = StrictMath.pow(MIN_SIGMA, 1 / RHO);
-        return new NoiseSchedule(IntStream.range(0, levels)
-                .mapToObj(i -> (float) StrictMath.pow(first + (last - first) * i / (levels - 1), RHO))
-                .toList());
+        return of(NoiseLevels.karras(levels));
+    }
+
+    private static NoiseSchedule of(List<Double> sigmas) {
+        return new NoiseSchedule(sigmas.stream().map(Double::floatValue).toList());
     }
 
     public int levels() {

@@ -1,5 +1,7 @@
 package org.asyndgan.nn.kernel;
 
+import org.asyndgan.base.CounterRandom;
+
 /** The initial values of a parameter tensor. */
 public sealed interface Initializer {
 

@@ -3,6 +3,7 @@ package org.asyndgan.nn.kernel;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import org.asyndgan.base.CounterRandom;
 import org.nd4j.linalg.api.ndarray.INDArray;
 
 /**

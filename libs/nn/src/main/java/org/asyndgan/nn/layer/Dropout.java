@@ -1,6 +1,6 @@
 package org.asyndgan.nn.layer;
 
-import org.asyndgan.nn.kernel.CounterRandom;
+import org.asyndgan.base.CounterRandom;
 import org.asyndgan.nn.kernel.FeatureMaps;
 import org.asyndgan.nn.kernel.ParallelFor;
 import org.asyndgan.nn.kernel.Workspace;

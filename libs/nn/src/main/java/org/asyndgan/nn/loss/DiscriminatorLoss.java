@@ -2,6 +2,7 @@ package org.asyndgan.nn.loss;
 
 import java.util.function.UnaryOperator;
 import org.asyndgan.base.FloatTensor;
+import org.asyndgan.base.method.AdversarialLoss;
 import org.asyndgan.nn.graph.NamedTensors;
 import org.asyndgan.nn.graph.Value;
 import org.asyndgan.nn.layer.Activation;
@@ -23,7 +24,7 @@ public interface DiscriminatorLoss {
 
     /** The discriminator's loss on images that are all real or all synthetic. */
     default Loss ofDiscriminator(boolean real) {
-        return mean(z -> adversarial().ofDiscriminator(z, real), /* isWeighted= */ true);
+        return mean(z -> new LogitLoss(adversarial()).ofDiscriminator(z, real), /* isWeighted= */ true);
     }
 
     default Loss.Result ofDiscriminator(NamedTensors outputs, FloatTensor masks, boolean real) {
@@ -32,7 +33,7 @@ public interface DiscriminatorLoss {
 
     /** The generator's loss on its images. */
     default Loss ofGenerator() {
-        return mean(adversarial()::ofGenerator, /* isWeighted= */ true);
+        return mean(new LogitLoss(adversarial())::ofGenerator, /* isWeighted= */ true);
     }
 
     default Loss.Result ofGenerator(NamedTensors outputs, FloatTensor masks) {
@@ -42,7 +43,7 @@ public interface DiscriminatorLoss {
     /** The mean predicted probability that the images are real, in [0, 1]. */
     default Loss realness() {
         // Rounding can take the mean slightly above 1.
-        return inputs -> mean(adversarial()::realness, /* isWeighted= */ false)
+        return inputs -> mean(new LogitLoss(adversarial())::realness, /* isWeighted= */ false)
                 .of(inputs)
                 .activate(Activation.HARD_TANH);
     }

@@ -2,6 +2,7 @@ package org.asyndgan.nn.loss;
 
 import java.util.function.UnaryOperator;
 import org.asyndgan.base.FloatTensor;
+import org.asyndgan.base.method.AdversarialLoss;
 import org.asyndgan.nn.graph.Value;
 
 /** The PatchGAN loss, a mean over all patches; ignores the masks. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import org.asyndgan.base.FloatTensor;
+import org.asyndgan.base.method.GuidanceScope;
 import org.junit.jupiter.api.Test;
 
 class GuidanceTest {

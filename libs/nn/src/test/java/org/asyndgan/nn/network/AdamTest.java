@@ -5,7 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
 import org.asyndgan.base.FloatTensor;
-import org.asyndgan.nn.architecture.DiscriminatorKind;
+import org.asyndgan.base.method.DiscriminatorKind;
+import org.asyndgan.nn.architecture.Architectures;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -13,7 +14,8 @@ class AdamTest {
 
     private static final double RATE = 0.01;
 
-    final Network network = DiscriminatorKind.PATCH.architecture(0, 1, 2, 1).open(5);
+    final Network network =
+            Architectures.of(DiscriminatorKind.PATCH, 0, 1, 2, 1).open(5);
     final Adam adam = new Adam(network.parameters(), AdamSettings.GAN);
 
     @AfterEach

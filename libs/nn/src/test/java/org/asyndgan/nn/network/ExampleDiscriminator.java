@@ -2,12 +2,12 @@ package org.asyndgan.nn.network;
 
 import java.util.function.UnaryOperator;
 import org.asyndgan.base.FloatTensor;
+import org.asyndgan.base.method.AdversarialLoss;
 import org.asyndgan.nn.architecture.DiscriminatorArchitecture;
 import org.asyndgan.nn.device.DiscriminatorBatch;
 import org.asyndgan.nn.graph.Graph;
 import org.asyndgan.nn.graph.Value;
 import org.asyndgan.nn.layer.Activation;
-import org.asyndgan.nn.loss.AdversarialLoss;
 import org.asyndgan.nn.loss.DiscriminatorLoss;
 import org.asyndgan.nn.loss.Loss;
 

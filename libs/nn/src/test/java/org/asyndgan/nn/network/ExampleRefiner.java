@@ -1,11 +1,11 @@
 package org.asyndgan.nn.network;
 
+import org.asyndgan.base.CounterRandom;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.nn.architecture.GeneratorArchitecture;
 import org.asyndgan.nn.graph.Graph;
 import org.asyndgan.nn.graph.NamedTensors;
 import org.asyndgan.nn.graph.Value;
-import org.asyndgan.nn.kernel.CounterRandom;
 import org.asyndgan.nn.kernel.Initializer.Normal;
 import org.asyndgan.nn.layer.Activation;
 import org.asyndgan.nn.layer.Conv2d.Geometry;

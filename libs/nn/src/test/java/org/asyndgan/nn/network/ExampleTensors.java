@@ -2,10 +2,10 @@ package org.asyndgan.nn.network;
 
 import java.util.List;
 import java.util.function.Function;
+import org.asyndgan.base.CounterRandom;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.nn.graph.Graph;
 import org.asyndgan.nn.graph.NamedTensors;
-import org.asyndgan.nn.kernel.CounterRandom;
 import org.asyndgan.nn.layer.BatchShape;
 
 /** Random inputs and gradients for any architecture. */

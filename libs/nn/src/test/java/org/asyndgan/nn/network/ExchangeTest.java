@@ -10,11 +10,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.asyndgan.base.CounterRandom;
 import org.asyndgan.base.FloatTensor;
-import org.asyndgan.nn.architecture.DiscriminatorKind;
-import org.asyndgan.nn.architecture.GeneratorKind;
+import org.asyndgan.base.method.DiscriminatorKind;
+import org.asyndgan.base.method.GeneratorKind;
+import org.asyndgan.nn.architecture.Architectures;
 import org.asyndgan.nn.architecture.UNet;
-import org.asyndgan.nn.kernel.CounterRandom;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -44,7 +45,7 @@ class ExchangeTest {
 
     @Test
     void ofTheGenerator() throws Exception {
-        var settings = GeneratorKind.TRANSPOSED.architecture(3, 0, 3, 16, 3, 0.5);
+        var settings = Architectures.of(GeneratorKind.TRANSPOSED, 3, 0, 3, 16, 3, 0.5);
         try (var ours = settings.open(1);
                 var other = settings.open(2)) {
             exchange("generator", ours, other, random(2, 3, 32, 32));
@@ -53,7 +54,7 @@ class ExchangeTest {
 
     @Test
     void ofTheDiscriminator() throws Exception {
-        var settings = DiscriminatorKind.PATCH.architecture(5, 1, 16, 3);
+        var settings = Architectures.of(DiscriminatorKind.PATCH, 5, 1, 16, 3);
         try (var ours = settings.open(1);
                 var other = settings.open(2)) {
             exchange("discriminator", ours, other, random(2, 6, 64, 64));

@@ -12,14 +12,15 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import org.asyndgan.base.CounterRandom;
 import org.asyndgan.base.FloatTensor;
-import org.asyndgan.nn.architecture.DiscriminatorKind;
-import org.asyndgan.nn.architecture.GeneratorKind;
+import org.asyndgan.base.method.AdversarialLoss;
+import org.asyndgan.base.method.DiscriminatorKind;
+import org.asyndgan.base.method.GeneratorKind;
+import org.asyndgan.nn.architecture.Architectures;
 import org.asyndgan.nn.architecture.UNet;
 import org.asyndgan.nn.graph.NamedTensors;
-import org.asyndgan.nn.kernel.CounterRandom;
 import org.asyndgan.nn.kernel.Parameter;
-import org.asyndgan.nn.loss.AdversarialLoss;
 import org.asyndgan.nn.loss.MarginalLoss;
 import org.asyndgan.nn.loss.PatchLoss;
 import org.junit.jupiter.api.Test;
@@ -44,7 +45,7 @@ class GoldenTest {
         var loss = Loss.ofOneOutput(y -> dot(y, target) / y.size(), y -> target.times(1.0 / target.size()));
 
         try (var network =
-                GeneratorKind.TRANSPOSED.architecture(2, 0, 1, 4, 2, 0).open(1)) {
+                Architectures.of(GeneratorKind.TRANSPOSED, 2, 0, 1, 4, 2, 0).open(1)) {
             compare("generator", network, uniform(2, 0, 2, 2, 16, 16), loss, AdamSettings.GAN);
         }
     }
@@ -57,7 +58,7 @@ class GoldenTest {
                 z -> patches.ofDiscriminator(z, noMasks, true).value(),
                 z -> patches.ofDiscriminator(z, noMasks, true).gradient());
 
-        try (var network = DiscriminatorKind.PATCH.architecture(2, 1, 4, 3).open(1)) {
+        try (var network = Architectures.of(DiscriminatorKind.PATCH, 2, 1, 4, 3).open(1)) {
             compare("discriminator", network, uniform(2, 0, 2, 3, 32, 32), loss, AdamSettings.GAN);
         }
     }

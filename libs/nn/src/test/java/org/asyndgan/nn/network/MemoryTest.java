@@ -3,9 +3,10 @@ package org.asyndgan.nn.network;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import org.asyndgan.nn.architecture.DiscriminatorKind;
+import org.asyndgan.base.method.DiscriminatorKind;
+import org.asyndgan.base.method.GeneratorKind;
+import org.asyndgan.nn.architecture.Architectures;
 import org.asyndgan.nn.architecture.GeneratorArchitecture;
-import org.asyndgan.nn.architecture.GeneratorKind;
 import org.asyndgan.nn.backend.MemoryEstimate;
 import org.asyndgan.nn.kernel.NativeLibrary;
 import org.junit.jupiter.api.Test;
@@ -13,7 +14,7 @@ import org.junit.jupiter.api.condition.OS;
 
 class MemoryTest {
 
-    private static final GeneratorArchitecture PAPER = GeneratorKind.TRANSPOSED.architecture(3, 0, 3, 64, 9, 0.5);
+    private static final GeneratorArchitecture PAPER = Architectures.of(GeneratorKind.TRANSPOSED, 3, 0, 3, 64, 9, 0.5);
 
     private static final long MEBIBYTE = 1 << 20;
 
@@ -26,7 +27,7 @@ class MemoryTest {
         // 6 · 6 and 2 · 5 · 5, their columns 4 · 10 · 4, 4 · 6 · 3 and 8 · 5 · 2 (498 together).
         // Operands: columns and their gradients 2 · 312, outputs 16 + 18 + 4, and the folded weights
         // with their gradients 2 · 80; all weights, and once more turned.
-        var settings = DiscriminatorKind.PATCH.architecture(0, 1, 1, 1);
+        var settings = Architectures.of(DiscriminatorKind.PATCH, 0, 1, 1, 1);
 
         MemoryEstimate estimate = settings.memory(1, 8, 8);
 
@@ -50,8 +51,8 @@ class MemoryTest {
     @Test
     void refusesFeatureMapsThatFitNoArray() {
         // The first convolution's output: 32 · 256 · 512 · 512 = 2³¹.
-        assertThatThrownBy(
-                        () -> DiscriminatorKind.PATCH.architecture(0, 1, 256, 3).memory(32, 1024, 1024))
+        assertThatThrownBy(() ->
+                        Architectures.of(DiscriminatorKind.PATCH, 0, 1, 256, 3).memory(32, 1024, 1024))
                 .hasMessage("A network needs an array of 2147483648 elements, over the limit of 2147483647; use"
                         + " smaller batches, images or networks. (ADG-610)");
     }
@@ -60,7 +61,7 @@ class MemoryTest {
     void refusesParametersThatFitNoArray() {
         // 17 · 8192 in the first convolution, 16 · 8192 · 16384 in the second.
         assertThatThrownBy(() ->
-                        DiscriminatorKind.PATCH.architecture(0, 1, 8192, 1).memory(1, 8, 8))
+                        Architectures.of(DiscriminatorKind.PATCH, 0, 1, 8192, 1).memory(1, 8, 8))
                 .hasMessage("A network needs an array of 2147622912 elements, over the limit of 2147483647; use"
                         + " smaller batches, images or networks. (ADG-610)");
     }

@@ -5,7 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.Arrays;
 import org.asyndgan.base.FloatTensor;
-import org.asyndgan.nn.architecture.GeneratorKind;
+import org.asyndgan.base.method.GeneratorKind;
+import org.asyndgan.nn.architecture.Architectures;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
@@ -13,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class NetworkContractTest {
 
     final Network generator =
-            GeneratorKind.TRANSPOSED.architecture(2, 0, 1, 4, 1, 0.5).open(1);
+            Architectures.of(GeneratorKind.TRANSPOSED, 2, 0, 1, 4, 1, 0.5).open(1);
 
     @AfterEach
     void close() {
@@ -97,11 +98,9 @@ class NetworkContractTest {
 
     @Test
     void startsFromTheSameWeightsForTheSameSeed() {
-        try (var twin = GeneratorKind.TRANSPOSED
-                        .architecture(2, 0, 1, 4, 1, 0.5)
+        try (var twin = Architectures.of(GeneratorKind.TRANSPOSED, 2, 0, 1, 4, 1, 0.5)
                         .open(1);
-                var other = GeneratorKind.TRANSPOSED
-                        .architecture(2, 0, 1, 4, 1, 0.5)
+                var other = Architectures.of(GeneratorKind.TRANSPOSED, 2, 0, 1, 4, 1, 0.5)
                         .open(2)) {
             assertThat(twin.parameters().values())
                     .isEqualTo(generator.parameters().values());

@@ -2,8 +2,9 @@ package org.asyndgan.nn.network;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.asyndgan.nn.architecture.DiscriminatorKind;
-import org.asyndgan.nn.architecture.GeneratorKind;
+import org.asyndgan.base.method.DiscriminatorKind;
+import org.asyndgan.base.method.GeneratorKind;
+import org.asyndgan.nn.architecture.Architectures;
 import org.junit.jupiter.api.Test;
 
 /** The reference's parameter counts, and a bias for each map before a norm: its BatchNorm makes them needless. */
@@ -12,7 +13,7 @@ class ParameterCountTest {
     @Test
     void theGeneratorOfThePaperHas11383427And5248() {
         try (var generator =
-                GeneratorKind.TRANSPOSED.architecture(3, 0, 3, 64, 9, 0.5).open(1)) {
+                Architectures.of(GeneratorKind.TRANSPOSED, 3, 0, 3, 64, 9, 0.5).open(1)) {
             assertThat(generator.parameters().count()).isEqualTo(11_383_427 + 5_248);
         }
     }
@@ -20,7 +21,7 @@ class ParameterCountTest {
     @Test
     void theDiscriminatorOfThePaperHas2768705And896() {
         try (var discriminator =
-                DiscriminatorKind.PATCH.architecture(5, 1, 64, 3).open(1)) {
+                Architectures.of(DiscriminatorKind.PATCH, 5, 1, 64, 3).open(1)) {
             assertThat(discriminator.parameters().count()).isEqualTo(2_768_705 + 896);
         }
     }

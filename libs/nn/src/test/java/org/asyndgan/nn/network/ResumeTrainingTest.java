@@ -2,9 +2,10 @@ package org.asyndgan.nn.network;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.asyndgan.base.CounterRandom;
 import org.asyndgan.base.FloatTensor;
-import org.asyndgan.nn.architecture.GeneratorKind;
-import org.asyndgan.nn.kernel.CounterRandom;
+import org.asyndgan.base.method.GeneratorKind;
+import org.asyndgan.nn.architecture.Architectures;
 import org.junit.jupiter.api.Test;
 
 /** The weights and moments in a snapshot are enough to resume training bit for bit. */
@@ -38,7 +39,7 @@ class ResumeTrainingTest {
     }
 
     private static Network network(long seed) {
-        var settings = GeneratorKind.TRANSPOSED.architecture(2, 0, 1, 4, 1, 0.5);
+        var settings = Architectures.of(GeneratorKind.TRANSPOSED, 2, 0, 1, 4, 1, 0.5);
         return settings.open(seed);
     }
 

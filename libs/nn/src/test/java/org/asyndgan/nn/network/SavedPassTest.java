@@ -9,9 +9,10 @@ import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.asyndgan.base.FloatTensor;
+import org.asyndgan.base.method.DiscriminatorKind;
+import org.asyndgan.base.method.GeneratorKind;
+import org.asyndgan.nn.architecture.Architectures;
 import org.asyndgan.nn.architecture.DiscriminatorArchitecture;
-import org.asyndgan.nn.architecture.DiscriminatorKind;
-import org.asyndgan.nn.architecture.GeneratorKind;
 import org.asyndgan.nn.architecture.UNet;
 import org.asyndgan.nn.backend.Engine;
 import org.asyndgan.nn.backend.StoredVector;
@@ -29,8 +30,7 @@ class SavedPassTest {
                 new Kind("generator", SavedPassTest::generator),
                 new Kind(
                         "default discriminator",
-                        () -> DiscriminatorKind.MULTI_SCALE
-                                .architecture(2, 2, 16, 3)
+                        () -> Architectures.of(DiscriminatorKind.MULTI_SCALE, 2, 2, 16, 3)
                                 .open(2)),
                 new Kind(
                         "three heads",
@@ -45,7 +45,7 @@ class SavedPassTest {
 
     /** Width 16, so that some convolutions are computed in blocks and others are not. */
     private static Network generator() {
-        return GeneratorKind.TRANSPOSED.architecture(2, 0, 1, 16, 1, 0.5).open(1);
+        return Architectures.of(GeneratorKind.TRANSPOSED, 2, 0, 1, 16, 1, 0.5).open(1);
     }
 
     /** Three passes with other weights each, the second of another shape. */

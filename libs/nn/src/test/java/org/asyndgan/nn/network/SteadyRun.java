@@ -7,7 +7,8 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import org.asyndgan.base.FloatTensor;
-import org.asyndgan.nn.architecture.GeneratorKind;
+import org.asyndgan.base.method.GeneratorKind;
+import org.asyndgan.nn.architecture.Architectures;
 import org.asyndgan.nn.backend.StoredVector;
 
 /**
@@ -25,7 +26,7 @@ public final class SteadyRun {
         int warmUp = Integer.parseInt(arguments[0]);
         int steps = Integer.parseInt(arguments[1]);
         try (var network =
-                GeneratorKind.TRANSPOSED.architecture(1, 0, 1, 8, 1, 0.5).open(1)) {
+                Architectures.of(GeneratorKind.TRANSPOSED, 1, 0, 1, 8, 1, 0.5).open(1)) {
             var adam = new Adam(network.parameters(), AdamSettings.GAN);
             train(network, adam, warmUp);
             long before = residentKib();

@@ -4,11 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
+import org.asyndgan.base.CounterRandom;
 import org.asyndgan.base.FloatTensor;
-import org.asyndgan.nn.architecture.GeneratorKind;
+import org.asyndgan.base.method.GeneratorKind;
+import org.asyndgan.nn.architecture.Architectures;
 import org.asyndgan.nn.backend.PositionFactor;
 import org.asyndgan.nn.backend.StoredVector;
-import org.asyndgan.nn.kernel.CounterRandom;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -17,7 +18,7 @@ class StoredVectorTest {
 
     /** Some 6,600 parameters: convolutions, which a backend may lay out otherwise. */
     final Network network =
-            GeneratorKind.TRANSPOSED.architecture(2, 0, 1, 8, 1, 0.5).open(1);
+            Architectures.of(GeneratorKind.TRANSPOSED, 2, 0, 1, 8, 1, 0.5).open(1);
 
     final Parameters parameters = network.parameters();
 

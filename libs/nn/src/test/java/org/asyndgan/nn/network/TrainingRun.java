@@ -2,13 +2,14 @@ package org.asyndgan.nn.network;
 
 import java.util.Arrays;
 import java.util.List;
+import org.asyndgan.base.CounterRandom;
 import org.asyndgan.base.FloatTensor;
-import org.asyndgan.nn.architecture.DiscriminatorKind;
-import org.asyndgan.nn.architecture.GeneratorKind;
+import org.asyndgan.base.method.AdversarialLoss;
+import org.asyndgan.base.method.DiscriminatorKind;
+import org.asyndgan.base.method.GeneratorKind;
+import org.asyndgan.nn.architecture.Architectures;
 import org.asyndgan.nn.architecture.UNet;
 import org.asyndgan.nn.graph.NamedTensors;
-import org.asyndgan.nn.kernel.CounterRandom;
-import org.asyndgan.nn.loss.AdversarialLoss;
 import org.asyndgan.nn.loss.MarginalLoss;
 import org.asyndgan.nn.loss.PatchLoss;
 
@@ -29,8 +30,9 @@ public final class TrainingRun {
 
     /** Hash codes of the weights of G, D and U-Net, such as {@code 1a2b3c4d-…-…}. */
     static String hashCodes() {
-        try (var g = GeneratorKind.TRANSPOSED.architecture(1, 0, 1, 8, 2, 0.5).open(1);
-                var d = DiscriminatorKind.PATCH.architecture(1, 1, 16, 2).open(2);
+        try (var g = Architectures.of(GeneratorKind.TRANSPOSED, 1, 0, 1, 8, 2, 0.5)
+                        .open(1);
+                var d = Architectures.of(DiscriminatorKind.PATCH, 1, 1, 16, 2).open(2);
                 var u = new UNet(1, 2, 8, 2).open(3)) {
             var adamOfG = new Adam(g.parameters(), AdamSettings.GAN);
             var adamOfD = new Adam(d.parameters(), AdamSettings.GAN);

@@ -7,10 +7,12 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
+import org.asyndgan.base.CounterRandom;
+import org.asyndgan.base.method.AdversarialLoss;
+import org.asyndgan.base.method.DiscriminatorKind;
+import org.asyndgan.base.method.GeneratorKind;
 import org.asyndgan.twin.base.DoubleTensor;
 import org.asyndgan.twin.graph.NamedTensors;
-import org.asyndgan.twin.kernel.CounterRandom;
-import org.asyndgan.twin.loss.AdversarialLoss;
 import org.asyndgan.twin.loss.DiscriminatorLoss;
 import org.asyndgan.twin.loss.Loss;
 import org.asyndgan.twin.loss.MarginalLoss;
@@ -72,7 +74,7 @@ class LossGradientTest {
     @ParameterizedTest
     @EnumSource(DiscriminatorKind.class)
     void ofEveryDiscriminator(DiscriminatorKind kind) {
-        DiscriminatorArchitecture architecture = kind.architecture(3, 1, 2, 1);
+        DiscriminatorArchitecture architecture = Architectures.of(kind, 3, 1, 2, 1);
         DiscriminatorLoss loss = architecture.loss(AdversarialLoss.LEAST_SQUARES, new long[] {6, 3, 1});
         int side = architecture.minSize();
         int plane = side * side;
@@ -119,7 +121,7 @@ class LossGradientTest {
 
     @Test
     void ofTheRefinersPenalty() {
-        GeneratorArchitecture refiner = GeneratorKind.REFINER.architecture(2, 0, 2, 4, 1, 0);
+        GeneratorArchitecture refiner = Architectures.of(GeneratorKind.REFINER, 2, 0, 2, 4, 1, 0);
         DoubleTensor residual = logits(1, 2, 1, 16);
 
         NamedTensors gradient = refiner.penaltyGradient(NamedTensors.of("residual", residual));

@@ -1,7 +1,8 @@
 package org.asyndgan.twin.network;
 
-import org.asyndgan.twin.architecture.DiscriminatorKind;
-import org.asyndgan.twin.architecture.GeneratorKind;
+import org.asyndgan.base.method.DiscriminatorKind;
+import org.asyndgan.base.method.GeneratorKind;
+import org.asyndgan.twin.architecture.Architectures;
 import org.asyndgan.twin.architecture.UNet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -15,14 +16,14 @@ class NetworkGradientTest {
     @ParameterizedTest
     @EnumSource(GeneratorKind.class)
     void everyGenerator(GeneratorKind kind) {
-        var settings = kind.architecture(2, 1, 3, 4, 1, 0.5);
+        var settings = Architectures.of(kind, 2, 1, 3, 4, 1, 0.5);
         CentralDifferences.check(settings, 1, new long[] {3, 4}, 8, 12);
     }
 
     @ParameterizedTest
     @EnumSource(DiscriminatorKind.class)
     void everyDiscriminator(DiscriminatorKind kind) {
-        CentralDifferences.check(kind.architecture(2, 1, 4, 3), 1, NO_DROPOUT, 32, 32);
+        CentralDifferences.check(Architectures.of(kind, 2, 1, 4, 3), 1, NO_DROPOUT, 32, 32);
     }
 
     @Test

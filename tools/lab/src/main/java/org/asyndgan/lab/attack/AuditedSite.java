@@ -30,7 +30,8 @@ public record AuditedSite(
     List<Patch> heldOutPatches() {
         return new LazyList<>(Math.min(MAX_SAMPLES, heldOutImages.size()), i -> {
             TrainingSample whole = masks.asTrainedOn(heldOutImages.get(i));
-            Crop crop = Crop.classFirst(whole.labels(), whole.unlabelled(), run.patchSize(), new Seed(i).random());
+            Crop crop = Crop.classFirst(
+                    whole.labels(), whole.unlabelled(), run.geometry().patchSize(), new Seed(i).random());
             return new Patch(whole.cropped(crop).inEightBits(), whole.labels(), crop);
         });
     }

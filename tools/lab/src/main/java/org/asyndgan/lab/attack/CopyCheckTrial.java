@@ -87,7 +87,7 @@ final class CopyCheckTrial {
                 new CopyCheckTrial(run, planted, check, others, strangersPerSite, /* isDraft= */ false).row(),
                 DatasetSearchTrial.of(run, planted, others, strangersPerSite, /* isStretched= */ false)
                         .row()));
-        if (run.cropsDrafts()) {
+        if (run.geometry().cropsDrafts()) {
             rows.add(DatasetSearchTrial.of(run, planted, others, strangersPerSite, /* isStretched= */ true)
                     .row());
         }
@@ -129,7 +129,7 @@ final class CopyCheckTrial {
 
     private boolean pauses(double shareOfCopies) {
         long images = isDraft
-                ? run.draftSteps() * run.draftBatchShape()[0]
+                ? run.draftSteps() * run.geometry().draftBatchShape()[0]
                 : (run.steps() - run.draftSteps()) * run.batchSize();
         CopyCheck fresh = check.restarted();
         for (long i = 0; i < images; i++) {
@@ -142,7 +142,7 @@ final class CopyCheckTrial {
     }
 
     private boolean isWhole() {
-        return isDraft || !run.hasPatches();
+        return isDraft || !run.geometry().hasPatches();
     }
 
     private String randomMask() {

@@ -23,6 +23,7 @@ import org.asyndgan.generator.algorithm.image.CaseRenderer;
 import org.asyndgan.generator.algorithm.image.Style;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.SiteFolder;
+import org.asyndgan.networks.RunNetworks;
 import org.asyndgan.nn.network.Network;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SiteId;
@@ -68,7 +69,7 @@ record FinishedRun(RunFolder folder, LocalData data, Screen screen) {
                         ErrorCode.NOTHING_TO_EXPORT,
                         "Site " + images.site() + " never joined the run, so there is nothing to attack."));
         try (CaseRenderer generator = ofGenerator.open();
-                Network discriminator = run.discriminatorNetwork().open(0)) {
+                Network discriminator = new RunNetworks(run).discriminator().open(0)) {
             discriminator
                     .parameters()
                     .assign(snapshot(folder.stateOf("site-" + images.site()))

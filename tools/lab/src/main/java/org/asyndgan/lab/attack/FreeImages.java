@@ -16,6 +16,7 @@ import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
 import org.asyndgan.discriminator.algorithm.secret.KeyedRandom;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.TrainingSample;
+import org.asyndgan.networks.RunNetworks;
 import org.asyndgan.nn.network.Network;
 import org.asyndgan.nn.network.Optimizer;
 import org.asyndgan.protocol.RunSettings;
@@ -127,8 +128,8 @@ final class FreeImages {
         SharedMasks training = SharedMasks.of(run, SiteDataset.of("half", run.dataset(), members), first.secret());
         RunSettings atSite = isProtected ? DiscriminatorAugmentation.enforced(run, training) : run;
         long weights = new KeyedRandom(first.secret()).at("weights", 0).nextLong();
-        try (Network network = run.discriminatorNetwork().open(weights)) {
-            Optimizer optimizer = run.discriminatorNetwork().optimizer(network.parameters());
+        try (Network network = new RunNetworks(run).discriminator().open(weights)) {
+            Optimizer optimizer = new RunNetworks(run).discriminator().optimizer(network.parameters());
             train(guesses, new QueriedSite(atSite, first, all, training, network, optimizer, WarmUp.STEPS));
         }
     }

@@ -8,6 +8,7 @@ import org.asyndgan.discriminator.algorithm.gradient.DiscriminatorInput;
 import org.asyndgan.discriminator.algorithm.gradient.SiteDiscriminator;
 import org.asyndgan.discriminator.algorithm.gradient.WarmUp;
 import org.asyndgan.imaging.image.EightBit;
+import org.asyndgan.networks.RunNetworks;
 import org.asyndgan.nn.loss.DiscriminatorLoss;
 import org.asyndgan.nn.network.AdamState;
 import org.asyndgan.nn.network.Network;
@@ -40,9 +41,9 @@ final class GradientMatching {
         this.replica = replica;
         this.run = run;
         this.target = target;
-        this.loss = run.discriminatorNetwork().loss(run.loss(), pixels);
+        this.loss = new RunNetworks(run).discriminator().loss(run.loss(), pixels);
         this.initialWeights = replica.parameters().values();
-        this.replicaOptimizer = run.discriminatorNetwork().optimizer(replica.parameters());
+        this.replicaOptimizer = new RunNetworks(run).discriminator().optimizer(replica.parameters());
         this.initialMoments = replicaOptimizer.state();
     }
 
@@ -54,7 +55,8 @@ final class GradientMatching {
 
     /** Returns the run best suited to the attack: a deep PatchGAN with hinge loss. The default policy declines it. */
     static RunSettings outsidePolicy(RunSettings audited) {
-        int layers = Math.min(4, 31 - Integer.numberOfLeadingZeros(audited.patchSize() / 4));
+        int layers =
+                Math.min(4, 31 - Integer.numberOfLeadingZeros(audited.geometry().patchSize() / 4));
         return withinPolicy(audited)
                 .with(Map.of("loss", "HINGE", "discriminator.kind", "PATCH"))
                 .with(Map.of("discriminator.width", 32, "discriminator.layers", layers));
@@ -69,9 +71,9 @@ final class GradientMatching {
     static FloatTensor attack(AuditedSite site, Target target, RunSettings run, boolean isProtected) {
         long publicSeed = target.seed().at("public").value();
         long secretSeed = target.seed().at("secret weights").value();
-        try (Network attacked = run.discriminatorNetwork().open(isProtected ? secretSeed : publicSeed);
-                Network replica = run.discriminatorNetwork().open(publicSeed)) {
-            Optimizer optimizer = run.discriminatorNetwork().optimizer(attacked.parameters());
+        try (Network attacked = new RunNetworks(run).discriminator().open(isProtected ? secretSeed : publicSeed);
+                Network replica = new RunNetworks(run).discriminator().open(publicSeed)) {
+            Optimizer optimizer = new RunNetworks(run).discriminator().optimizer(attacked.parameters());
             QueriedSite queried = isProtected
                     ? QueriedSite.of(site, target, run, attacked, optimizer, WarmUp.STEPS)
                     : QueriedSite.of(site, target, run, attacked, QueriedSite.frozenAfter(1, optimizer), 0);

@@ -79,6 +79,6 @@ final class LinkageTrial {
         List<CaseMask> published = IntStream.range(0, MASKS_PER_CASE * members.size())
                 .mapToObj(number -> model.sample(number % members.size(), number))
                 .toList();
-        return new MaskMembership(candidates, published, run.sliceDistance()).attack(run.classLayout());
+        return new MaskMembership(candidates, published, run.geometry().sliceDistance()).attack(run.classLayout());
     }
 }

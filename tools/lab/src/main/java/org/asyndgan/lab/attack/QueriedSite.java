@@ -59,7 +59,7 @@ final class QueriedSite {
         this.run = run;
         this.target = target;
         // Each shared patch is a whole mask to this discriminator.
-        RunSettings ofPatches = run.with("image.size", run.patchSize());
+        RunSettings ofPatches = run.with("image.size", run.geometry().patchSize());
         SiteDataset dataset = SiteDataset.of(training.site().slug(), ofPatches.dataset(), shared);
         SharedMasks masks = SharedMasks.of(ofPatches, dataset, target.secret());
         this.maskUses = masks.idsOfCases().stream()

@@ -20,6 +20,7 @@ import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.CaseMask;
 import org.asyndgan.lab.attack.AuditedSite.Patch;
+import org.asyndgan.networks.RunNetworks;
 import org.asyndgan.nn.network.Network;
 import org.asyndgan.nn.network.Optimizer;
 import org.asyndgan.protocol.RunSettings;
@@ -145,9 +146,9 @@ public final class ReconstructionAttacks {
     /** Attacks a copy of the trained discriminator, which keeps training at its final, minimum learning rate. */
     private FloatTensor onTrained(Target target, BiFunction<Target, QueriedSite, FloatTensor> attack) {
         RunSettings run = site.run().with("discriminator.learningRate", SiteDiscriminator.MIN_LEARNING_RATE);
-        try (Network network = run.discriminatorNetwork().open(0)) {
+        try (Network network = new RunNetworks(run).discriminator().open(0)) {
             network.parameters().assign(site.trained().parameters().values());
-            Optimizer optimizer = run.discriminatorNetwork().optimizer(network.parameters());
+            Optimizer optimizer = new RunNetworks(run).discriminator().optimizer(network.parameters());
             return attack.apply(target, QueriedSite.of(site, target, run, network, optimizer, 0));
         }
     }

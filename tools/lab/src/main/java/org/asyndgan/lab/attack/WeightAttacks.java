@@ -15,6 +15,7 @@ import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.Frame;
 import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.networks.RunNetworks;
 import org.asyndgan.nn.loss.MarginalLoss;
 import org.asyndgan.nn.network.Network;
 import org.asyndgan.protocol.RunSettings;
@@ -87,13 +88,13 @@ final class WeightAttacks {
     /** Tells patients who took part from those who did not, given their scans and masks. */
     List<Attack> membership() {
         List<FloatTensor> updates = updates();
-        try (Network network = run.uNet().open(0)) {
+        try (Network network = new RunNetworks(run).uNet().open(0)) {
             return membership(updates, (weights, sample) -> -Math.log(loss(network, weights, sample)));
         }
     }
 
     private double loss(Network network, FloatTensor weights, TrainingSample sample) {
-        Frame frame = run.uNetFrame();
+        Frame frame = new RunNetworks(run).uNetFrame();
         LabelMap labels = frame.around(sample.labels());
         network.parameters().assign(weights.toArray());
         FloatTensor input = new UNetInput(run, network.parameters()).of(frame.around(sample.image()));

@@ -4,18 +4,19 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.asyndgan.base.CounterRandom;
 import org.asyndgan.base.FloatTensor;
+import org.asyndgan.base.method.AdversarialLoss;
+import org.asyndgan.base.method.DiscriminatorKind;
+import org.asyndgan.base.method.GeneratorKind;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.lab.bench.Setting.Size;
+import org.asyndgan.nn.architecture.Architectures;
 import org.asyndgan.nn.architecture.DiscriminatorArchitecture;
-import org.asyndgan.nn.architecture.DiscriminatorKind;
 import org.asyndgan.nn.architecture.GeneratorArchitecture;
-import org.asyndgan.nn.architecture.GeneratorKind;
 import org.asyndgan.nn.architecture.UNet;
 import org.asyndgan.nn.backend.Engine;
 import org.asyndgan.nn.graph.NamedTensors;
-import org.asyndgan.nn.kernel.CounterRandom;
-import org.asyndgan.nn.loss.AdversarialLoss;
 import org.asyndgan.nn.loss.DiscriminatorLoss;
 import org.asyndgan.nn.network.Architecture;
 import org.asyndgan.nn.network.Network;
@@ -56,16 +57,18 @@ public class EngineSteps {
 
     private static Runnable refiner(Size size) {
         int code = RunSettings.DEFAULT.generator().siteCode();
-        GeneratorArchitecture architecture = GeneratorKind.REFINER.architecture(new GeneratorArchitecture.Options(
-                CLASSES,
-                code,
-                size.channels(),
-                size.width(),
-                size.depth(),
-                0,
-                4,
-                /* seesMask= */ true,
-                /* isRgb= */ false));
+        GeneratorArchitecture architecture = Architectures.of(
+                GeneratorKind.REFINER,
+                new GeneratorArchitecture.Options(
+                        CLASSES,
+                        code,
+                        size.channels(),
+                        size.width(),
+                        size.depth(),
+                        0,
+                        4,
+                        /* seesMask= */ true,
+                        /* isRgb= */ false));
         var condition = new GeneratorArchitecture.Condition(
                 masks(size, CLASSES).rows(0, 1),
                 randomTensor(1, size, size.channels()).rows(0, 1),
@@ -84,8 +87,8 @@ public class EngineSteps {
     }
 
     private static Runnable resnet(Size size) {
-        GeneratorArchitecture architecture = GeneratorKind.TRANSPOSED.architecture(
-                size.channels(), 0, size.channels(), size.width(), size.depth(), 0.5);
+        GeneratorArchitecture architecture = Architectures.of(
+                GeneratorKind.TRANSPOSED, size.channels(), 0, size.channels(), size.width(), size.depth(), 0.5);
         FloatTensor masks = randomTensor(1, size, size.channels());
         FloatTensor noSiteCode = FloatTensor.zeros(1, 0, 1, 1);
         List<NamedTensors> rows = IntStream.range(0, size.batch())
@@ -118,7 +121,7 @@ public class EngineSteps {
 
     private static Runnable discriminator(Size size, DiscriminatorKind kind) {
         DiscriminatorArchitecture architecture =
-                kind.architecture(CLASSES, size.channels(), size.width(), size.depth());
+                Architectures.of(kind, CLASSES, size.channels(), size.width(), size.depth());
         Network network = architecture.open(1);
         DiscriminatorLoss loss = architecture.loss(AdversarialLoss.CROSS_ENTROPY, new long[] {1, 1});
         Optimizer optimizer = architecture.optimizer(network.parameters());

@@ -35,6 +35,7 @@ import org.asyndgan.imaging.image.DraftGrid;
 import org.asyndgan.imaging.image.FieldOfView;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.lab.experiment.StageCases.Case;
+import org.asyndgan.networks.RunNetworks;
 import org.asyndgan.nn.diffusion.Diffusion;
 import org.asyndgan.protocol.MaskUse;
 import org.asyndgan.protocol.RunSettings;
@@ -130,7 +131,7 @@ record StageImages(RunFolder folder, LocalData data, GeneratorFile generator, Ru
                     ids -> denoiser.generate(
                             denoiser.slices().real(ids),
                             generator.schedule(),
-                            run.draft().guidanceRule(),
+                            new RunNetworks(run).guidance(),
                             shape -> Diffusion.noise(random, shape)));
         }
     }

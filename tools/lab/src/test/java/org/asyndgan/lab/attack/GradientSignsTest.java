@@ -10,6 +10,8 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import org.asyndgan.base.FloatTensor;
+import org.asyndgan.base.method.AdversarialLoss;
+import org.asyndgan.base.method.DiscriminatorKind;
 import org.asyndgan.discriminator.algorithm.gradient.AugmentedSample;
 import org.asyndgan.discriminator.algorithm.gradient.SiteDiscriminator;
 import org.asyndgan.discriminator.algorithm.gradient.WarmUp;
@@ -21,9 +23,8 @@ import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.EightBit;
 import org.asyndgan.imaging.image.LabelMap;
-import org.asyndgan.nn.architecture.DiscriminatorKind;
+import org.asyndgan.nn.architecture.Architectures;
 import org.asyndgan.nn.graph.NamedTensors;
-import org.asyndgan.nn.loss.AdversarialLoss;
 import org.asyndgan.nn.loss.PatchLoss;
 import org.asyndgan.nn.network.Adam;
 import org.asyndgan.nn.network.AdamSettings;
@@ -51,7 +52,8 @@ class GradientSignsTest {
     void aSitesAnswersRevealAlmostNoPixels() {
         SiteDataset dataset = SiteDataset.of("mercy", DatasetSettings.resized(SIDE, Modality.GREY), MEMBER_SAMPLES);
         SharedMasks masks = SharedMasks.of(RUN, dataset, SimulatedSecret.of(1, new SiteId("mercy")));
-        try (Network network = DiscriminatorKind.PATCH.architecture(2, 1, 16, 1).open(5)) {
+        try (Network network =
+                Architectures.of(DiscriminatorKind.PATCH, 2, 1, 16, 1).open(5)) {
             train(network);
             var site = new SiteDiscriminator(
                     RUN.with("steps", 1_000_000_000L),

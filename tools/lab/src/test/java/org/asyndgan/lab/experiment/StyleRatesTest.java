@@ -35,6 +35,7 @@ import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.Split;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.inspect.DatasetSummary;
+import org.asyndgan.networks.RunNetworks;
 import org.asyndgan.nn.diffusion.Diffusion;
 import org.asyndgan.nn.diffusion.NoiseSchedule;
 import org.asyndgan.protocol.RunSettings;
@@ -120,7 +121,10 @@ class StyleRatesTest {
         List<DraftSlice> slices =
                 SliceKind.LABELLED.among(denoiser.slices(), denoiser.slices().ids(), SHOWN_SLICES);
         var images = denoiser.generate(
-                slices, NoiseSchedule.DEFAULT, run.draft().guidanceRule(), shape -> Diffusion.noise(random, shape));
+                slices,
+                NoiseSchedule.DEFAULT,
+                new RunNetworks(run).guidance(),
+                shape -> Diffusion.noise(random, shape));
         List<TrainingSample> real = slices.stream().map(DraftSlice::sample).toList();
         List<TrainingSample> generated = IntStream.range(0, real.size())
                 .mapToObj(i -> real.get(i).withImage(images.get(i)))

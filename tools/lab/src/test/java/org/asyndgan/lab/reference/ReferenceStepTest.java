@@ -17,6 +17,8 @@ import java.util.stream.IntStream;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.Seed;
+import org.asyndgan.base.method.DiscriminatorKind;
+import org.asyndgan.base.method.GeneratorKind;
 import org.asyndgan.discriminator.algorithm.gradient.AugmentedSample;
 import org.asyndgan.discriminator.algorithm.gradient.DiscriminatorInput;
 import org.asyndgan.discriminator.algorithm.gradient.SiteDiscriminator;
@@ -33,8 +35,7 @@ import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.IntensityWindow;
-import org.asyndgan.nn.architecture.DiscriminatorKind;
-import org.asyndgan.nn.architecture.GeneratorKind;
+import org.asyndgan.nn.architecture.Architectures;
 import org.asyndgan.nn.network.Adam;
 import org.asyndgan.nn.network.AdamSettings;
 import org.asyndgan.nn.network.Network;
@@ -137,7 +138,8 @@ class ReferenceStepTest {
     private void run(List<Path> folders) {
         var networks = new ArrayList<Network>();
         try {
-            Network g = GeneratorKind.TRANSPOSED.architecture(2, 0, 1, 4, 1, 0).open(1);
+            Network g =
+                    Architectures.of(GeneratorKind.TRANSPOSED, 2, 0, 1, 4, 1, 0).open(1);
             networks.add(g);
             enlarge(g);
             keep("generator", g, inputs);
@@ -209,7 +211,7 @@ class ReferenceStepTest {
                 id.slug().getBytes(StandardCharsets.UTF_8),
                 RunSettings.DEFAULT.with("image.size", SIZE),
                 new Seed(3));
-        Network d = DiscriminatorKind.PATCH.architecture(2, 1, 4, 1).open(seed);
+        Network d = Architectures.of(DiscriminatorKind.PATCH, 2, 1, 4, 1).open(seed);
         enlarge(d);
         List<TrainingSample> examples = new ArrayList<>();
         Adam adam = new Adam(d.parameters(), AdamSettings.GAN);

@@ -6,9 +6,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.asyndgan.base.method.GeneratorKind;
 import org.asyndgan.fixture.TinySites;
 import org.asyndgan.fixture.WatchedNetwork;
-import org.asyndgan.nn.architecture.GeneratorKind;
+import org.asyndgan.networks.GeneratorPasses;
+import org.asyndgan.nn.architecture.Architectures;
 import org.asyndgan.nn.network.Network;
 import org.asyndgan.protocol.FoldMode;
 import org.asyndgan.protocol.RunSettings;
@@ -57,7 +59,8 @@ class SavedPassSimulation {
 
     @Test
     void evaluatesEachBatchOnceIfItHasAPassOfItsOwn() {
-        SimulatedRun simulated = run(0, SETTINGS.with("batchSize", SETTINGS.rowsPerPass()), true, false);
+        SimulatedRun simulated =
+                run(0, SETTINGS.with("batchSize", new GeneratorPasses(SETTINGS).rowsPerPass()), true, false);
 
         int batches = simulated.log.journal().all().stream()
                 .mapToInt(record -> record.batches().size())
@@ -93,7 +96,7 @@ class SavedPassSimulation {
 
     private Network generator(boolean keepsPasses) {
         Network network = new WatchedNetwork(
-                GeneratorKind.TRANSPOSED.architecture(2, 0, 1, 4, 1, 0.5).open(1), input -> passes++, keepsPasses);
+                Architectures.of(GeneratorKind.TRANSPOSED, 2, 0, 1, 4, 1, 0.5).open(1), input -> passes++, keepsPasses);
         networks.add(network);
         return network;
     }

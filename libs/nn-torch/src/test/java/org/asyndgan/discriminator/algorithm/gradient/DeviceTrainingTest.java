@@ -8,13 +8,14 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import org.asyndgan.base.FloatTensor;
+import org.asyndgan.base.method.AdversarialLoss;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.Dihedral;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.image.Unlabelled;
+import org.asyndgan.networks.RunNetworks;
 import org.asyndgan.nn.backend.Engine;
 import org.asyndgan.nn.device.DiscriminatorBatch;
-import org.asyndgan.nn.loss.AdversarialLoss;
 import org.asyndgan.nn.loss.DiscriminatorLoss;
 import org.asyndgan.nn.loss.HalfLoss;
 import org.asyndgan.nn.network.Network;
@@ -62,12 +63,12 @@ class DeviceTrainingTest {
     })
     void computesTheDiscriminatorsLossesAndGradients(String kind, AdversarialLoss adversarial) {
         RunSettings run = RUN.with("discriminator.kind", kind);
-        DiscriminatorLoss loss = run.discriminatorNetwork().loss(adversarial, new long[] {100, 10, 5, 1});
+        DiscriminatorLoss loss = new RunNetworks(run).discriminator().loss(adversarial, new long[] {100, 10, 5, 1});
         List<AugmentedSample> samples = IntStream.range(0, 8)
                 .mapToObj(i -> new AugmentedSample(
                         sample(i), new DiscriminatorAugmentation(new Dihedral(i), i, SIDE - 2, 0.7f + i / 10f)))
                 .toList();
-        try (Network network = run.discriminatorNetwork().open(1)) {
+        try (Network network = new RunNetworks(run).discriminator().open(1)) {
             DiscriminatorBatch onDevice = HostBatch.unlessOnDevice(run, network, loss, samples);
 
             assertThat(onDevice).isNotInstanceOf(HostBatch.class);

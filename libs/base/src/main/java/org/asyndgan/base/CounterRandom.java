@@ -1,6 +1,4 @@
-package org.asyndgan.nn.kernel;
-
-import org.asyndgan.base.Seed;
+package org.asyndgan.base;
 
 /**
  * A counter-based random generator: each number is a pure function of seed, stream and position, so it does not depend

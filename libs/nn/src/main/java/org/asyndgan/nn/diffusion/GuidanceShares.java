@@ -1,19 +1,10 @@
 package org.asyndgan.nn.diffusion;
 
 import org.asyndgan.base.FloatTensor;
+import org.asyndgan.base.method.GuidanceScope;
 
-/**
- * Where {@link Guidance} applies. Above σ = 0.5 the sampler chooses the layout and the contrasts. Guidance there gives the
- * anatomy its shape, but makes the labelled structures typical and easy to segment (guidance interval; Kynkäänniemi et al. 2024).
- */
-public enum GuidanceScope {
-    ALL_LEVELS,
-
-    /** Only up to that level. */
-    LOW_NOISE,
-
-    /** Up to that level everywhere, and above it only away from the labels. */
-    SPARING_LABELS;
+/** Applies a {@link GuidanceScope} to the pixels of a slice. */
+final class GuidanceShares {
 
     private static final float MAX_LOW_SIGMA = 0.5f;
     /** The spared region reaches this many pixels beyond the labels, and fades over {@link #FADE} to either side of that. */
@@ -21,20 +12,26 @@ public enum GuidanceScope {
 
     private static final int FADE = 2;
 
+    private GuidanceShares() {}
+
     /**
      * Returns the share of the guidance that each pixel of a slice gets, [H, W] in [0, 1].
      *
      * @param labels the masks of the labelled classes, [L, H, W]
      */
-    FloatTensor shares(float sigma, FloatTensor labels) {
+    static FloatTensor of(GuidanceScope scope, float sigma, FloatTensor labels) {
         int height = labels.dim(1);
         int width = labels.dim(2);
-        if (this == ALL_LEVELS || sigma <= MAX_LOW_SIGMA) {
-            return FloatTensor.generate(_ -> 1, height, width);
-        }
-        if (this == LOW_NOISE) {
-            return FloatTensor.zeros(height, width);
-        }
+        return switch (sigma <= MAX_LOW_SIGMA ? GuidanceScope.ALL_LEVELS : scope) {
+            case ALL_LEVELS -> FloatTensor.generate(_ -> 1, height, width);
+            case LOW_NOISE -> FloatTensor.zeros(height, width);
+            case SPARING_LABELS -> awayFrom(labels);
+        };
+    }
+
+    private static FloatTensor awayFrom(FloatTensor labels) {
+        int height = labels.dim(1);
+        int width = labels.dim(2);
         FloatTensor labelled = Diffusion.mixed(
                         labels.reshape(1, labels.dim(0), height, width), FloatTensor.generate(_ -> 1, labels.dim(0), 1))
                 .reshape(height, width);

@@ -1,0 +1,15 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+         xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent><groupId>org.asyndgan</groupId><artifactId>asyndgan</artifactId><version>0.8.0</version><relativePath>../..</relativePath></parent>
+  <artifactId>networks</artifactId>
+  <name>AsynDGAN networks</name>
+  <description>The networks that a run file describes</description>
+
+  <dependencies>
+    <dependency><groupId>org.asyndgan</groupId><artifactId>protocol</artifactId></dependency>
+    <dependency><groupId>org.asyndgan</groupId><artifactId>nn</artifactId></dependency>
+  </dependencies>
+</project>

@@ -1,0 +1,2 @@
+/** Derives the networks and their memory from a run file. */
+package org.asyndgan.networks;
