@@ -1,7 +1,5 @@
 package org.asyndgan.federation;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -9,8 +7,10 @@ import java.util.Optional;
 import java.util.SortedSet;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.format.Json;
 import org.asyndgan.base.format.Migrations;
 import org.asyndgan.base.format.StoredFormat;
+import tools.jackson.core.JacksonException;
 
 /**
  * The content of {@code federation.json}, which has no secrets. {@link Federation} modifies its sets in place.
@@ -27,16 +27,14 @@ record FederationFile(
 
     static final String FILE = "federation.json";
 
-    private static final ObjectMapper JSON = new ObjectMapper();
-
     static Optional<FederationFile> in(Path folder) {
         Path file = folder.resolve(FILE);
         try {
             return Files.exists(file)
-                    ? Optional.of(JSON.treeToValue(
-                            Migrations.unchanged(file, JSON.readTree(file.toFile())), FederationFile.class))
+                    ? Optional.of(Json.MAPPER.treeToValue(
+                            Migrations.unchanged(file, Json.MAPPER.readTree(file.toFile())), FederationFile.class))
                     : Optional.empty();
-        } catch (IOException e) {
+        } catch (JacksonException e) {
             throw new CodedException(
                     ErrorCode.FEDERATION_MISMATCH,
                     "The file " + file + " cannot be read. Restore it from a backup.",
@@ -57,6 +55,8 @@ record FederationFile(
     void write(Path folder) {
         Secrets.write(
                 folder.resolve(FILE),
-                StoredFormat.stated(JSON.valueToTree(this)).toPrettyString().getBytes(StandardCharsets.UTF_8));
+                StoredFormat.stated(Json.MAPPER.valueToTree(this))
+                        .toPrettyString()
+                        .getBytes(StandardCharsets.UTF_8));
     }
 }

@@ -3,8 +3,6 @@ package org.asyndgan.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -19,6 +17,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.asyndgan.base.format.Json;
 import org.asyndgan.cli.dataset.SyntheticFolder;
 import org.asyndgan.cli.hospital.KnownSplit;
 import org.asyndgan.cli.plan.RunFolder;
@@ -31,6 +30,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** Resumes a local run, exports its weights, and replays another. */
 @Tag("long")
@@ -142,7 +142,7 @@ class LocalRunIT {
     @Test
     void eachSiteComparesTheIntensitiesOfItsOwnStyleAndOnlyTheReportHasTheValues() throws IOException {
         for (String site : List.of("mercy", "north")) {
-            assertThat(report().at("/rounds/intensities/" + site).asText()).isEqualTo("MISMATCH");
+            assertThat(report().at("/rounds/intensities/" + site).asString()).isEqualTo("MISMATCH");
             assertThat(first.log("site-" + site)).content().contains("POOR for this site", "255 in the real ones");
             assertThat(first.report()).content().contains("<td>" + site + "</td><td>255</td><td>grey</td><td>255</td>");
         }
@@ -172,8 +172,7 @@ class LocalRunIT {
                 "--data=" + folder.resolve("data/north"),
                 "--out=" + out);
 
-        JsonNode own =
-                new ObjectMapper().readTree(out.resolve("report.json").toFile()).at("/utility/sites/0/ownPatients");
+        JsonNode own = Json.MAPPER.readTree(out.resolve("report.json").toFile()).at("/utility/sites/0/ownPatients");
         assertThat(own.at("/both/value").isNumber()).isTrue();
         JsonNode ofRun = report().at("/utility/sites/1/ownPatients");
         for (String row : List.of("patients", "own", "synthetic", "both", "syntheticMinusOwn", "bothMinusOwn")) {
@@ -219,7 +218,7 @@ class LocalRunIT {
 
         RunFolder second = RunFolder.existing(tiny.runs(), "second");
         assertThat(scoresIn(second.path()))
-                .extracting(uNet -> uNet.get("name").asText())
+                .extracting(uNet -> uNet.get("name").asString())
                 .containsExactly("synthetic", "final");
         assertThatATrainerWritesItsResultsAlsoAfterARestart(second);
         TinyTraining.succeed("replay", "second", "--runs=" + tiny.runs());
@@ -260,7 +259,7 @@ class LocalRunIT {
     }
 
     private static JsonNode scoresIn(Path run) throws IOException {
-        return new ObjectMapper().readTree(run.resolve("report.json").toFile()).get("scores");
+        return Json.MAPPER.readTree(run.resolve("report.json").toFile()).get("scores");
     }
 
     private static String[] resume(String... flags) {
@@ -283,6 +282,6 @@ class LocalRunIT {
     }
 
     private static JsonNode report() throws IOException {
-        return new ObjectMapper().readTree(first.path().resolve("report.json").toFile());
+        return Json.MAPPER.readTree(first.path().resolve("report.json").toFile());
     }
 }

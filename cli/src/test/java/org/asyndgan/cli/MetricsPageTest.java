@@ -2,8 +2,6 @@ package org.asyndgan.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -14,7 +12,9 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.asyndgan.base.format.Json;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /** Checks that the metrics in the documentation, dashboards and alerts exist. */
 class MetricsPageTest {
@@ -67,13 +67,13 @@ class MetricsPageTest {
     void everyNameOnADashboardIsOnThePage() throws IOException {
         try (Stream<Path> files = Files.list(root.resolve("infra/grafana/dashboards"))) {
             for (Path file : files.toList()) {
-                JsonNode dashboard = new ObjectMapper().readTree(file.toFile());
+                JsonNode dashboard = Json.MAPPER.readTree(file.toFile());
                 Set<String> names = new TreeSet<>();
-                dashboard.findValuesAsText("expr").forEach(query -> names.addAll(namesIn(query)));
+                dashboard.findValuesAsString("expr").forEach(query -> names.addAll(namesIn(query)));
 
                 assertThat(names).isNotEmpty();
                 assertThat(onPage()).containsAll(names);
-                assertThat(dashboard.findValuesAsText("uid")).containsOnly("prometheus", "asyndgan-run");
+                assertThat(dashboard.findValuesAsString("uid")).containsOnly("prometheus", "asyndgan-run");
             }
         }
     }

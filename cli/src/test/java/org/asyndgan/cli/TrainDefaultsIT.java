@@ -2,16 +2,16 @@ package org.asyndgan.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.asyndgan.base.format.Json;
 import org.asyndgan.cli.dataset.NnUNetIntegrity;
 import org.asyndgan.cli.plan.RunFolder;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** Runs {@code train} for a few steps with the default networks and image size. */
 class TrainDefaultsIT {
@@ -43,10 +43,10 @@ class TrainDefaultsIT {
                 .containsEntry("mode", "ASYNC")
                 .containsEntry("quorum", 0)
                 .containsEntry("deadline", 0.0);
-        JsonNode report = new ObjectMapper()
-                .readTree(folder.resolve("runs/defaults/report.json").toFile());
+        JsonNode report =
+                Json.MAPPER.readTree(folder.resolve("runs/defaults/report.json").toFile());
         assertThat(report.get("scores"))
-                .extracting(uNet -> uNet.get("name").asText())
+                .extracting(uNet -> uNet.get("name").asString())
                 .containsExactly("synthetic", "final", "real-all");
         assertThat(NnUNetIntegrity.verify(folder.resolve("runs/defaults/synthetic")))
                 .hasSize(3);

@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.asyndgan.cli.TinyTraining.refused;
 import static org.asyndgan.cli.TinyTraining.succeed;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -18,6 +16,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import org.asyndgan.base.Sha256;
+import org.asyndgan.base.format.Json;
 import org.asyndgan.cli.plan.RunFolder;
 import org.asyndgan.discriminator.approval.AuditEntry;
 import org.asyndgan.discriminator.approval.AuditEvent;
@@ -36,6 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.EnumSource;
+import tools.jackson.databind.JsonNode;
 
 /** Each released version makes a tiny run on CT with body masks, and this one opens everything that it has stored. */
 @Tag("long")
@@ -110,8 +110,8 @@ class UpgradeIT {
         }
         succeed(evaluate);
 
-        JsonNode report = new ObjectMapper()
-                .readTree(folder.resolve("evaluation/report.json").toFile());
+        JsonNode report =
+                Json.MAPPER.readTree(folder.resolve("evaluation/report.json").toFile());
         assertThat(report.at("/utility/sites/0/ownPatients/synthetic/value").asDouble(-1))
                 .isBetween(0.0, 1.0);
     }

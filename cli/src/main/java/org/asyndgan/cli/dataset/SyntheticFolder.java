@@ -1,6 +1,5 @@
 package org.asyndgan.cli.dataset;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.RandomAccessFile;
@@ -36,6 +35,7 @@ import org.asyndgan.base.LazyList;
 import org.asyndgan.base.OutputLock;
 import org.asyndgan.base.Parallel;
 import org.asyndgan.base.Progress;
+import org.asyndgan.base.format.Json;
 import org.asyndgan.imaging.dataset.Augmentation;
 import org.asyndgan.imaging.dataset.CaseWriter;
 import org.asyndgan.imaging.dataset.DatasetJson;
@@ -54,6 +54,7 @@ import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.segmentation.algorithm.DatasetValidation;
 import org.asyndgan.segmentation.algorithm.SampleFile;
 import org.asyndgan.unet.UNetScore;
+import tools.jackson.core.JacksonException;
 
 /**
  * A run's synthetic images and their masks as a data set in the layout of nnU-Net v2, with its data card.
@@ -288,12 +289,12 @@ public record SyntheticFolder(Path path) {
     private int declaredCases() {
         try {
             return exists()
-                    ? new ObjectMapper()
+                    ? Json.MAPPER
                             .readTree(path.resolve(DatasetJson.FILE_NAME).toFile())
                             .path("numTraining")
-                            .asInt()
+                            .asInt(0)
                     : 0;
-        } catch (IOException e) {
+        } catch (JacksonException e) {
             throw unreadable(DatasetJson.FILE_NAME, e);
         }
     }

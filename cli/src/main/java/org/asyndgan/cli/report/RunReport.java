@@ -2,7 +2,6 @@ package org.asyndgan.cli.report;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonProperty;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.management.OperatingSystemMXBean;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
@@ -16,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.asyndgan.base.CodedException;
+import org.asyndgan.base.format.Json;
 import org.asyndgan.cli.dataset.Versions;
 import org.asyndgan.cli.plan.RunFolder;
 import org.asyndgan.imaging.dataset.SiteFolder;
@@ -27,6 +27,7 @@ import org.asyndgan.segmentation.evaluation.Utility;
 import org.asyndgan.unet.ModelFiles;
 import org.asyndgan.unet.TrainingSet;
 import org.asyndgan.unet.UNetScore;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * The results of a local run or of an evaluation, as JSON and as one self-contained page.
@@ -55,7 +56,10 @@ public record RunReport(
             + " In brackets is the 95 % interval, if there are enough patients. A dash marks a class that appears in no"
             + " test image. The mean leaves out such classes, and regions that join several classes.";
 
-    private static final ObjectMapper JSON = new ObjectMapper().addMixIn(UNetScore.class, WithoutPatients.class);
+    private static final ObjectMapper JSON = Json.MAPPER
+            .rebuild()
+            .addMixIn(UNetScore.class, WithoutPatients.class)
+            .build();
 
     /**
      * Creates a report that ends at the current time.

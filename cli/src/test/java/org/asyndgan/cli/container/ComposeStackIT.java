@@ -2,8 +2,6 @@ package org.asyndgan.cli.container;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.ServerSocket;
@@ -27,12 +25,14 @@ import java.util.function.BooleanSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.StreamSupport;
+import org.asyndgan.base.format.Json;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Runs the Compose stack: up, down during training, up until the U-Net is trained, down, and up once more.
@@ -159,16 +159,16 @@ class ComposeStackIT {
     private void assertThatPrometheusKnowsWhatTheDashboardsShow() throws IOException {
         JsonNode answer = prometheus("series?match[]=" + encoded("{job=\"asyndgan\"}"));
         Set<String> scraped = new TreeSet<>();
-        answer.get("data").forEach(series -> scraped.add(series.get("__name__").asText()));
+        answer.get("data").forEach(series -> scraped.add(series.get("__name__").asString()));
 
-        JsonNode dashboard = new ObjectMapper()
-                .readTree(INFRA.resolve("grafana/dashboards/run.json").toFile());
+        JsonNode dashboard = Json.MAPPER.readTree(
+                INFRA.resolve("grafana/dashboards/run.json").toFile());
         List<String> queries = StreamSupport.stream(dashboard.findValues("expr").spliterator(), false)
-                .map(JsonNode::asText)
+                .map(JsonNode::asString)
                 .toList();
         assertThat(queries).isNotEmpty();
         for (String query : queries) {
-            assertThat(prometheus("query?query=" + encoded(query)).get("status").asText())
+            assertThat(prometheus("query?query=" + encoded(query)).get("status").asString())
                     .as(query)
                     .isEqualTo("success");
         }
@@ -202,10 +202,9 @@ class ComposeStackIT {
     private JsonNode prometheus(String question) throws IOException {
         URI at = URI.create("http://127.0.0.1:" + prometheusPort + "/api/v1/" + question);
         try {
-            return new ObjectMapper()
-                    .readTree(HttpClient.newHttpClient()
-                            .send(HttpRequest.newBuilder(at).build(), HttpResponse.BodyHandlers.ofString())
-                            .body());
+            return Json.MAPPER.readTree(HttpClient.newHttpClient()
+                    .send(HttpRequest.newBuilder(at).build(), HttpResponse.BodyHandlers.ofString())
+                    .body());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException(e);

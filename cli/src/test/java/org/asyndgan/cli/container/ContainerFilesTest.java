@@ -2,14 +2,13 @@ package org.asyndgan.cli.container;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.asyndgan.base.format.Json;
 import org.asyndgan.federation.Federation;
 import org.asyndgan.federation.FederationAddresses;
 import org.asyndgan.protocol.SiteId;
@@ -17,6 +16,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.yaml.snakeyaml.Yaml;
+import tools.jackson.databind.JsonNode;
 
 /** Checks what the Compose files and the image's build owe to the public images, which tests may be unable to pull. */
 class ContainerFilesTest {
@@ -37,15 +37,15 @@ class ContainerFilesTest {
 
     @Test
     void theFederationsRegistryIsInTheGroupThatMayStartIt() {
-        assertThat(federation.at("/registry/group_add")).map(JsonNode::asText).containsExactly("0");
+        assertThat(federation.at("/registry/group_add")).map(JsonNode::asString).containsExactly("0");
     }
 
     @Test
     void noServicePullsTheWorkersImage() {
         for (JsonNode services : List.of(demo, federation)) {
             assertThat(services)
-                    .filteredOn(service -> service.path("image").asText().contains("asyndgan/worker"))
-                    .map(service -> service.path("pull_policy").asText())
+                    .filteredOn(service -> service.path("image").asString().contains("asyndgan/worker"))
+                    .map(service -> service.path("pull_policy").asString())
                     .containsOnly("never");
         }
     }
@@ -54,10 +54,10 @@ class ContainerFilesTest {
     void noBrokerFillsTheMemoryWithLogFiles() {
         for (JsonNode broker : List.of(demo.get("kafka"), federation.get("broker"))) {
             // Kafka's scripts choose their log files only if these variables are empty.
-            assertThat(broker.at("/environment/KAFKA_LOG4J_OPTS").asText()).isEqualTo("-Dlog4j2.level=INFO");
-            assertThat(broker.at("/environment/KAFKA_GC_LOG_OPTS").asText()).isEqualTo("-Xlog:gc=off");
+            assertThat(broker.at("/environment/KAFKA_LOG4J_OPTS").asString()).isEqualTo("-Dlog4j2.level=INFO");
+            assertThat(broker.at("/environment/KAFKA_GC_LOG_OPTS").asString()).isEqualTo("-Xlog:gc=off");
             assertThat(broker.get("tmpfs"))
-                    .map(JsonNode::asText)
+                    .map(JsonNode::asString)
                     .anyMatch(mount -> mount.matches("/opt/kafka/logs:.*size=16m"));
         }
     }
@@ -79,7 +79,7 @@ class ContainerFilesTest {
     }
 
     private static JsonNode services(Path file) throws IOException {
-        JsonNode tree = new ObjectMapper().valueToTree(new Yaml().load(Files.readString(file)));
+        JsonNode tree = Json.MAPPER.valueToTree(new Yaml().load(Files.readString(file)));
         return tree.get("services");
     }
 }

@@ -2,8 +2,6 @@ package org.asyndgan.cli.dataset;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.awt.image.Raster;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,6 +13,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import javax.imageio.ImageIO;
+import org.asyndgan.base.format.Json;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The rules of nnU-Net v2's {@code verify_dataset_integrity} for PNG files, which its {@code NaturalImage2DIO} reads: a grey file is
@@ -28,10 +28,9 @@ public final class NnUNetIntegrity {
 
     /** Fails where nnU-Net would refuse the data set. @return names of the cases */
     public static List<String> verify(Path folder) throws IOException {
-        JsonNode dataset =
-                new ObjectMapper().readTree(folder.resolve("dataset.json").toFile());
-        assertThat(dataset.fieldNames()).toIterable().contains("labels", "channel_names", "numTraining", "file_ending");
-        assertThat(dataset.get("file_ending").asText()).isEqualTo(ENDING);
+        JsonNode dataset = Json.MAPPER.readTree(folder.resolve("dataset.json").toFile());
+        assertThat(dataset.propertyNames()).contains("labels", "channel_names", "numTraining", "file_ending");
+        assertThat(dataset.get("file_ending").asString()).isEqualTo(ENDING);
         List<String> cases = names(folder.resolve("imagesTr"), "_0000" + ENDING);
         assertThat(cases).hasSize(dataset.get("numTraining").asInt());
         assertThat(names(folder.resolve("labelsTr"), ENDING)).containsExactlyElementsOf(cases);

@@ -6,8 +6,6 @@ import static org.asyndgan.cli.dataset.TestSamples.ORIGIN;
 import static org.asyndgan.cli.dataset.TestSamples.PICTURES;
 import static org.asyndgan.cli.dataset.TestSamples.VOLUMES;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -19,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.asyndgan.base.CodedException;
+import org.asyndgan.base.format.Json;
 import org.asyndgan.cli.report.Reports;
 import org.asyndgan.imaging.dataset.DatasetJson;
 import org.asyndgan.imaging.dataset.Modality;
@@ -40,6 +39,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 
 class SyntheticFolderTest {
 
@@ -157,8 +157,8 @@ class SyntheticFolderTest {
                 "image.classNames", List.of("background", "1", "2", "enhancing"),
                 "image.regions", List.of("core=1+4", "whole=1+2+4")));
 
-        JsonNode json = new ObjectMapper()
-                .readTree(written(brats, 1).path().resolve("dataset.json").toFile());
+        JsonNode json = Json.MAPPER.readTree(
+                written(brats, 1).path().resolve("dataset.json").toFile());
 
         assertThat(json.get("labels").toString())
                 .isEqualTo("{\"background\":0,\"whole\":[1,2,3],\"core\":[1,3],\"enhancing\":3}");

@@ -8,14 +8,13 @@ import static org.asyndgan.cli.report.Reports.OTHER;
 import static org.asyndgan.cli.report.Reports.OURS;
 import static org.asyndgan.cli.report.Reports.POOLED;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.asyndgan.base.CodedException;
+import org.asyndgan.base.format.Json;
 import org.asyndgan.cli.plan.RunFolder;
 import org.asyndgan.protocol.SiteScore;
 import org.asyndgan.segmentation.algorithm.RoundResult;
@@ -25,6 +24,7 @@ import org.asyndgan.unet.UNetScore;
 import org.asyndgan.unet.dice.SegmentationScore;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 class RunReportTest {
 
@@ -35,23 +35,20 @@ class RunReportTest {
     void writesJsonWithEveryPromisedField() throws IOException {
         write(Reports.of(OURS, POOLED, MERCY, OTHER));
 
-        JsonNode json =
-                new ObjectMapper().readTree(folder.resolve("report.json").toFile());
-        assertThat(json.get("run").asText()).isEqualTo("demo");
+        JsonNode json = Json.MAPPER.readTree(folder.resolve("report.json").toFile());
+        assertThat(json.get("run").asString()).isEqualTo("demo");
         assertThat(json.get("seed").asLong()).isEqualTo(7);
         assertThat(json.get("wallSeconds").asDouble()).isEqualTo(321.4);
-        assertThat(json.at("/scores/0").fieldNames())
-                .toIterable()
+        assertThat(json.at("/scores/0").propertyNames())
                 .containsExactly("name", "trainedOn", "samples", "score", "sites");
-        assertThat(json.at("/scores/0/score").fieldNames())
-                .toIterable()
+        assertThat(json.at("/scores/0/score").propertyNames())
                 .contains("patients", "dice", "sensitivity", "specificity", "classes");
         assertThat(json.at("/scores/0/score/classes/255/dice").asDouble()).isCloseTo(0.842, within(1e-12));
         assertThat(json.at("/utility/sites/0/ownPatients/syntheticMinusOwn/low").asDouble())
                 .isCloseTo(0.031, within(1e-9));
         assertThat(folder.resolve("utility.csv")).content().contains("mercy,own,5,own,0.8110");
         assertThat(json.get("scores"))
-                .extracting(uNet -> uNet.get("name").asText())
+                .extracting(uNet -> uNet.get("name").asString())
                 .containsExactly("synthetic", "real-all", "own-mercy", "own-st-mary");
     }
 

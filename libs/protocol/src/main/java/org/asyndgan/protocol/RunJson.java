@@ -2,14 +2,6 @@ package org.asyndgan.protocol;
 
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.StreamReadFeature;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonMappingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.MapperFeature;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -18,21 +10,23 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
+import org.asyndgan.base.format.Json;
 import org.asyndgan.base.format.Migrations;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.MapperFeature;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Converts {@link RunSettings} to and from JSON. Parsing is strict, because the text may be untrusted. */
 final class RunJson {
 
     private static final int MAX_CHARACTERS = 16_384;
     private static final int MAX_PRINTED = 120;
-    private static final JsonMapper JSON = JsonMapper.builder()
-            .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+    private static final JsonMapper JSON = Json.MAPPER
+            .rebuild()
             .enable(MapperFeature.ACCEPT_CASE_INSENSITIVE_ENUMS)
-            .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
-            .enable(DeserializationFeature.FAIL_ON_NUMBERS_FOR_ENUMS)
-            .enable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
-            .disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT)
-            .defaultSetterInfo(JsonSetter.Value.construct(Nulls.FAIL, Nulls.FAIL))
+            .changeDefaultNullHandling(_ -> JsonSetter.Value.construct(Nulls.FAIL, Nulls.FAIL))
             .build();
 
     private RunJson() {}
@@ -50,7 +44,7 @@ final class RunJson {
             if (json.length() <= MAX_CHARACTERS && JSON.readTree(json) instanceof ObjectNode tree) {
                 return flatten("", tree);
             }
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             throw new IllegalArgumentException(
                     "The run file is not valid JSON (" + printable(e.getOriginalMessage()) + "); correct it");
         }
@@ -114,11 +108,11 @@ final class RunJson {
         });
         try {
             return writable(JSON.treeToValue(tree, RunSettings.class));
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             if (e.getCause() instanceof IllegalArgumentException outOfRange) {
                 throw outOfRange;
             }
-            String path = e instanceof JsonMappingException mapping ? pathOf(mapping) : "A setting";
+            String path = pathOf(e);
             throw new IllegalArgumentException(
                     path + " cannot be '" + printable(changes.get(path)) + "'; use a value such as " + known.get(path));
         }
@@ -130,9 +124,9 @@ final class RunJson {
         return text.substring(0, Math.min(text.length(), MAX_PRINTED)).replaceAll("\\p{C}", "?");
     }
 
-    private static String pathOf(JsonMappingException wrong) {
+    private static String pathOf(JacksonException wrong) {
         return wrong.getPath().stream()
-                .map(JsonMappingException.Reference::getFieldName)
+                .map(JacksonException.Reference::getPropertyName)
                 .filter(Objects::nonNull)
                 .collect(Collectors.joining("."));
     }

@@ -1,7 +1,5 @@
 package org.asyndgan.segmentation.evaluation;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.SerializationFeature;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,8 +12,12 @@ import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FileErrors;
 import org.asyndgan.base.PrivateFiles;
+import org.asyndgan.base.format.Json;
 import org.asyndgan.base.format.Migrations;
 import org.asyndgan.runtime.checkpoint.TrainingIdentity;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.SerializationFeature;
 
 /**
  * A folder of results. Each file is written atomically and is private to its owner, and the folder is created on the first write.
@@ -24,7 +26,8 @@ import org.asyndgan.runtime.checkpoint.TrainingIdentity;
  */
 public record ResultFolder(Path path) {
 
-    private static final ObjectMapper JSON = new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT);
+    private static final ObjectMapper JSON =
+            Json.MAPPER.rebuild().enable(SerializationFeature.INDENT_OUTPUT).build();
     private static final String SETTINGS = "settings.json";
 
     /**
@@ -63,7 +66,7 @@ public record ResultFolder(Path path) {
     }
 
     public void writeJson(String file, Object value) {
-        write(file, temporary -> JSON.writeValue(temporary.toFile(), value));
+        write(file, temporary -> Files.write(temporary, JSON.writeValueAsBytes(value)));
     }
 
     /** Writes a text file and returns its path. */
@@ -98,7 +101,7 @@ public record ResultFolder(Path path) {
         Path file = path.resolve(name);
         try {
             return Files.exists(file) ? Optional.of(JSON.readValue(file.toFile(), type)) : Optional.empty();
-        } catch (IOException e) {
+        } catch (JacksonException e) {
             throw new CodedException(
                     ErrorCode.RESULT_UNUSABLE,
                     "File " + file + " cannot be read: "

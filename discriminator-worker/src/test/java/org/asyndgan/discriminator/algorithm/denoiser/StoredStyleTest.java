@@ -5,11 +5,10 @@ import static org.asyndgan.discriminator.algorithm.denoiser.SmallSite.ONE_STEP;
 import static org.asyndgan.discriminator.algorithm.denoiser.SmallSite.patients;
 import static org.asyndgan.discriminator.algorithm.denoiser.SmallSite.plan;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.assertj.core.api.Assertions;
+import org.asyndgan.base.format.Json;
 import org.asyndgan.fixture.MemorySnapshots;
 import org.asyndgan.runtime.checkpoint.Snapshot;
 import org.asyndgan.runtime.checkpoint.SnapshotFolder;
@@ -20,6 +19,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Formats 1 and 2 store the Dice scores of their own style check. */
 class StoredStyleTest {
@@ -58,7 +58,7 @@ class StoredStyleTest {
         Snapshot<ObjectNode> current = TRAINED.latest(ObjectNode.class).orElseThrow();
         ObjectNode result = current.state().withObjectProperty("result");
         result.remove("styleVerdictOrNull");
-        result.put("keptStep", keptStep).set("styleOrNull", new ObjectMapper().readTree(scores));
+        result.put("keptStep", keptStep).set("styleOrNull", Json.MAPPER.readTree(scores));
         var store = new SnapshotFolder(folder, TrainingIdentity.of(ONE_STEP, "site mercy"), Assertions::fail);
         store.save(2, current);
 

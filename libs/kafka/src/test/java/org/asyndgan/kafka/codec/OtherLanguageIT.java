@@ -3,7 +3,6 @@ package org.asyndgan.kafka.codec;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,6 +11,7 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.asyndgan.base.format.Json;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.kafka.SharedStack;
 import org.asyndgan.kafka.link.TestRun;
@@ -44,7 +44,7 @@ class OtherLanguageIT {
 
         var decoded = run(List.of("node", "decode.js", SharedStack.registry().url(), value));
 
-        var json = new ObjectMapper();
+        var json = Json.MAPPER;
         assertThat(decoded.status).as(decoded.printed).isZero();
         assertThat(json.readTree(decoded.printed))
                 .isEqualTo(json.readTree(

@@ -1,8 +1,5 @@
 package org.asyndgan.nn.network;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -20,6 +17,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import org.asyndgan.base.FloatTensor;
+import org.asyndgan.base.format.Json;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
 
 /**
  * A {@code .safetensors} file: a length (64-bit little-endian), a JSON header that names each tensor's type, shape and
@@ -30,7 +30,6 @@ import org.asyndgan.base.FloatTensor;
  */
 public final class SafeTensors {
 
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final String FLOAT_TYPE = "F32";
     private static final String METADATA = "__metadata__";
     private static final int ALIGNMENT = 8;
@@ -86,8 +85,8 @@ public final class SafeTensors {
         }
     }
 
-    private static byte[] header(Map<String, int[]> shapes, Map<String, String> metadata) throws IOException {
-        var header = JSON.createObjectNode();
+    private static byte[] header(Map<String, int[]> shapes, Map<String, String> metadata) {
+        var header = Json.MAPPER.createObjectNode();
         if (!metadata.isEmpty()) {
             header.putPOJO(METADATA, metadata);
         }
@@ -100,7 +99,7 @@ public final class SafeTensors {
                     .putPOJO("data_offsets", List.of(offset, end));
             offset = end;
         }
-        return JSON.writeValueAsBytes(header);
+        return Json.MAPPER.writeValueAsBytes(header);
     }
 
     /**
@@ -133,25 +132,25 @@ public final class SafeTensors {
                 throw malformed(file, "its header would have " + length + " bytes", null);
             }
             SafeTensors opened = new SafeTensors(file);
-            opened.index(JSON.readTree(in.readNBytes((int) length)), Long.BYTES + length, size);
+            opened.index(Json.MAPPER.readTree(in.readNBytes((int) length)), Long.BYTES + length, size);
             return opened;
-        } catch (JsonProcessingException | IllegalArgumentException | ArithmeticException e) {
+        } catch (JacksonException | IllegalArgumentException | ArithmeticException e) {
             throw malformed(file, "its header does not match its content", e);
         }
     }
 
-    private void index(JsonNode header, long dataStart, long fileSize) throws JsonProcessingException {
+    private void index(JsonNode header, long dataStart, long fileSize) {
         for (var entry : header.path(METADATA).properties()) {
-            metadata.put(entry.getKey(), entry.getValue().asText());
+            metadata.put(entry.getKey(), entry.getValue().asString());
         }
         long unclaimed = fileSize - dataStart;
         for (var entry : header.properties()) {
             JsonNode tensor = entry.getValue();
             if (entry.getKey().equals(METADATA)
-                    || !tensor.required("dtype").asText().equals(FLOAT_TYPE)) {
+                    || !tensor.required("dtype").asString().equals(FLOAT_TYPE)) {
                 continue;
             }
-            int[] shape = JSON.treeToValue(tensor.required("shape").requireNonNull(), int[].class);
+            int[] shape = Json.MAPPER.treeToValue(tensor.required("shape").requireNonNull(), int[].class);
             long from = tensor.requiredAt("/data_offsets/0").asLong(-1);
             long to = tensor.requiredAt("/data_offsets/1").asLong(-1);
             long bytes = (long) Float.BYTES * elements(shape);

@@ -1,19 +1,20 @@
 package org.asyndgan.runtime.checkpoint;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.MapperFeature;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Map;
 import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.format.Json;
 import org.asyndgan.base.format.Migrations;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.MapperFeature;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Converts a snapshot's state to and from JSON. All components of a record are required. */
 public final class StateJson {
 
-    private static final ObjectMapper JSON = JsonMapper.builder()
+    private static final ObjectMapper JSON = Json.MAPPER
+            .rebuild()
             .enable(MapperFeature.REQUIRE_SETTERS_FOR_GETTERS)
             .enable(DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES)
             .build();
@@ -24,7 +25,7 @@ public final class StateJson {
     public static String write(Object state) {
         try {
             return JSON.writeValueAsString(state);
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             throw new IllegalArgumentException(state.getClass() + " cannot be written as JSON", e);
         }
     }
@@ -38,7 +39,7 @@ public final class StateJson {
                 return JSON.treeToValue(fields, state);
             }
             return JSON.readValue(json, state);
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             throw new SnapshotException(
                     ErrorCode.SNAPSHOT_FIELDS,
                     "A stored " + state.getSimpleName()

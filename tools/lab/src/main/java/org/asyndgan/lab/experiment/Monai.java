@@ -1,6 +1,5 @@
 package org.asyndgan.lab.experiment;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -14,6 +13,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.asyndgan.base.FolderTree;
 import org.asyndgan.base.OnExit;
+import org.asyndgan.base.format.Json;
 import org.asyndgan.cli.dataset.RealFolder;
 import org.asyndgan.cli.plan.LocalData;
 import org.asyndgan.cli.plan.RunFolder;
@@ -99,7 +99,7 @@ record Monai(List<String> command) {
                             "MONAI could not score " + run.path() + ": its script ended with status " + status
                                     + ", for the reason above. Finished U-Nets are kept, so repeat the command.");
                 }
-                return List.of(new ObjectMapper().readValue(result.toFile(), IndependentScore[].class));
+                return List.of(Json.MAPPER.readValue(result.toFile(), IndependentScore[].class));
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
