@@ -12,6 +12,7 @@ import java.util.Set;
 import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
 import org.asyndgan.generator.algorithm.mask.MaskLibrary;
 import org.asyndgan.imaging.dataset.DatasetFolder;
+import org.asyndgan.imaging.dataset.Preparation;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.image.Box;
 import org.asyndgan.protocol.MaskUse;
@@ -48,7 +49,8 @@ class BodyBoxTest {
                     .write(site.resolve("imagesTr/p" + patient + "_0000.nii"));
         }
         Files.writeString(site.resolve("manifest.csv"), "file,split\np0,train\np1,train\np2,train\n");
-        images = SiteDataset.load(DatasetFolder.open(site).sites().get(0), RUN.classTable(), RUN.dataset());
+        images = Preparation.of(DatasetFolder.open(site).sites().get(0), RUN.classTable(), RUN.dataset())
+                .onHeap();
     }
 
     @Test

@@ -18,7 +18,7 @@ import org.asyndgan.discriminator.algorithm.LocalSite;
 import org.asyndgan.generator.algorithm.folding.CentralGenerator;
 import org.asyndgan.generator.algorithm.folding.GeneratorObserver;
 import org.asyndgan.imaging.dataset.DatasetFolder;
-import org.asyndgan.imaging.dataset.SiteDataset;
+import org.asyndgan.imaging.dataset.Preparation;
 import org.asyndgan.imaging.dataset.Split;
 import org.asyndgan.imaging.inspect.DatasetSummary;
 import org.asyndgan.imaging.volume.Listing;
@@ -88,7 +88,9 @@ class CoreCountTest {
         Path out = Path.of(arguments[1]);
         RunSettings run = settings(data);
         List<LocalSite> sites = data.sites().stream()
-                .map(site -> LocalSite.of(run, SiteDataset.load(site, run.classTable(), run.dataset())))
+                .map(site -> LocalSite.of(
+                        run,
+                        Preparation.of(site, run.classTable(), run.dataset()).onHeap()))
                 .toList();
         List<String> results = new ArrayList<>();
         results.add(

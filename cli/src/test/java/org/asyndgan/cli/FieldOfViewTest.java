@@ -37,6 +37,7 @@ import org.asyndgan.generator.algorithm.dataset.GeneratorFile;
 import org.asyndgan.generator.algorithm.folding.CentralGenerator;
 import org.asyndgan.generator.algorithm.folding.GeneratorObserver;
 import org.asyndgan.imaging.dataset.DatasetFolder;
+import org.asyndgan.imaging.dataset.Preparation;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.image.FieldOfView;
 import org.asyndgan.imaging.inspect.DataProfile;
@@ -325,7 +326,8 @@ class FieldOfViewTest {
         writeVolumes();
         RunSettings run = settings(Map.of("image.size", 128, "image.spacing", 0.125));
         var site = DatasetFolder.open(folder.resolve("data")).sites().get(0);
-        SiteDataset dataset = SiteDataset.load(site, run.classTable(), run.dataset());
+        SiteDataset dataset =
+                Preparation.of(site, run.classTable(), run.dataset()).onHeap();
 
         RunSettings atSite = DiscriminatorAugmentation.enforced(run, SharedMasks.of(run, dataset, new byte[16]));
 
@@ -360,7 +362,10 @@ class FieldOfViewTest {
     /** Writes the generator's file and the data set, and returns the folder of the latter. */
     private Path train(RunSettings run, UnaryOperator<SharedMasks> policy) {
         List<SharedMasks> masks = DatasetFolder.open(folder.resolve("data")).sites().stream()
-                .map(site -> SharedMasks.of(run, SiteDataset.load(site, run.classTable(), run.dataset()), new byte[16]))
+                .map(site -> SharedMasks.of(
+                        run,
+                        Preparation.of(site, run.classTable(), run.dataset()).onHeap(),
+                        new byte[16]))
                 .map(policy)
                 .toList();
         try (Network network = CentralGenerator.network(run);

@@ -17,7 +17,7 @@ import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
 import org.asyndgan.generator.algorithm.dataset.DatasetPlan;
 import org.asyndgan.imaging.dataset.DatasetFolder;
 import org.asyndgan.imaging.dataset.LabelMapping;
-import org.asyndgan.imaging.dataset.SiteDataset;
+import org.asyndgan.imaging.dataset.Preparation;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.image.CaseMask;
 import org.asyndgan.imaging.inspect.DatasetSummary;
@@ -159,8 +159,8 @@ class MaskSourcesTest {
                 .with("generator.samples", cases * SIZE.get(2));
         Map<SiteId, List<SharedMask>> shared = new TreeMap<>();
         for (SiteFolder site : folder.sites()) {
-            SharedMasks masks =
-                    SharedMasks.of(run, SiteDataset.load(site, run.classTable(), run.dataset()), new byte[16]);
+            SharedMasks masks = SharedMasks.of(
+                    run, Preparation.of(site, run.classTable(), run.dataset()).onHeap(), new byte[16]);
             shared.put(masks.site(), (unordered.contains(site.name()) ? masks.withoutSliceOrder() : masks).all());
         }
         return DatasetPlan.of(run, shared);

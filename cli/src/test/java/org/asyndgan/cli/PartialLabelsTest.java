@@ -24,6 +24,7 @@ import org.asyndgan.imaging.dataset.DatasetFolder;
 import org.asyndgan.imaging.dataset.LabelMapping;
 import org.asyndgan.imaging.dataset.LabelReader;
 import org.asyndgan.imaging.dataset.LoadedCase;
+import org.asyndgan.imaging.dataset.Preparation;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.TrainingSample;
@@ -377,7 +378,8 @@ class PartialLabelsTest {
     }
 
     private LocalSite site(int index) {
-        SiteDataset images = SiteDataset.load(folder.sites().get(index), run.classTable(), run.dataset());
+        SiteDataset images = Preparation.of(folder.sites().get(index), run.classTable(), run.dataset())
+                .onHeap();
         LocalSite site = LocalSite.of(run, images, new byte[32]);
         opened.add(site);
         return site;

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
+import org.asyndgan.imaging.dataset.Preparation;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.image.Box;
@@ -44,7 +45,8 @@ class SharedOutlineTest {
 
     /** The extent of the shared body from front to back, in the slice where that is greatest. */
     private int greatestDepth(RunSettings run) {
-        SiteDataset images = SiteDataset.load(SiteFolder.open(site), run.classTable(), run.dataset());
+        SiteDataset images = Preparation.of(SiteFolder.open(site), run.classTable(), run.dataset())
+                .onHeap();
         return SharedMasks.of(run, images, new byte[16]).all().stream()
                 .flatMap(mask -> Box.around(64, 64, p -> mask.labels().at(p) > 0).stream())
                 .mapToInt(Box::height)

@@ -28,7 +28,7 @@ import org.asyndgan.cli.plan.RunPlanner;
 import org.asyndgan.imaging.dataset.Augmentation;
 import org.asyndgan.imaging.dataset.DatasetFolder;
 import org.asyndgan.imaging.dataset.LabelMapping;
-import org.asyndgan.imaging.dataset.SiteDataset;
+import org.asyndgan.imaging.dataset.Preparation;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.inspect.DataProfile;
@@ -515,7 +515,8 @@ class SiteProfilesTest {
     }
 
     private LabelMap firstMask(RunSettings run) {
-        return SiteDataset.load(SiteFolder.open(data().resolve("a")), run.classTable(), run.dataset())
+        return Preparation.of(SiteFolder.open(data().resolve("a")), run.classTable(), run.dataset())
+                .onHeap()
                 .sample(0, 0)
                 .labels();
     }

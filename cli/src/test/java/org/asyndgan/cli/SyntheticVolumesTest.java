@@ -41,7 +41,7 @@ import org.asyndgan.generator.algorithm.folding.GeneratorObserver;
 import org.asyndgan.generator.algorithm.mask.DraftMask;
 import org.asyndgan.generator.algorithm.mask.MaskLibrary;
 import org.asyndgan.imaging.dataset.DatasetFolder;
-import org.asyndgan.imaging.dataset.SiteDataset;
+import org.asyndgan.imaging.dataset.Preparation;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.BodyMask;
 import org.asyndgan.imaging.image.LabelMap;
@@ -124,7 +124,10 @@ class SyntheticVolumesTest {
                 given.keySet(),
                 DatasetSummary.of(data).profile());
         sites = data.sites().stream()
-                .map(site -> SharedMasks.of(run, SiteDataset.load(site, run.classTable(), run.dataset()), new byte[16]))
+                .map(site -> SharedMasks.of(
+                        run,
+                        Preparation.of(site, run.classTable(), run.dataset()).onHeap(),
+                        new byte[16]))
                 .toList();
         generator = shared.resolve(GeneratorFile.NAME);
         published = train(run, sites.get(0), sites.get(1), generator);

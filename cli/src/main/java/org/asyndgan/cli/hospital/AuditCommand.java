@@ -23,7 +23,7 @@ import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
 import org.asyndgan.discriminator.algorithm.secret.SimulatedSecret;
 import org.asyndgan.imaging.dataset.CaseFiles;
 import org.asyndgan.imaging.dataset.DatasetFolder;
-import org.asyndgan.imaging.dataset.SiteDataset;
+import org.asyndgan.imaging.dataset.Preparation;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.Split;
 import org.asyndgan.imaging.inspect.DatasetSummary;
@@ -123,7 +123,8 @@ public final class AuditCommand implements Runnable {
 
     private DenoiserPlan plan(RunSettings run, SiteFolder group) {
         byte[] secret = SimulatedSecret.of(run.seed(), new SiteId(group.name()));
-        SharedMasks masks = SharedMasks.of(run, SiteDataset.load(group, run.classTable(), run.dataset()), secret);
+        SharedMasks masks = SharedMasks.of(
+                run, Preparation.of(group, run.classTable(), run.dataset()).onHeap(), secret);
         return LocalSite.denoiserPlan(run, masks, secret)
                 .with(new DenoiserGuard(DenoiserGuard.STANDARD.minPatients(), !isUnguarded));
     }

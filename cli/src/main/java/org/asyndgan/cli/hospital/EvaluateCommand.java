@@ -31,11 +31,9 @@ import org.asyndgan.cli.report.RunReport;
 import org.asyndgan.cli.report.TypicalImages;
 import org.asyndgan.cli.run.RunOutcome;
 import org.asyndgan.discriminator.worker.SitePurge;
-import org.asyndgan.imaging.dataset.CaseCache;
 import org.asyndgan.imaging.dataset.CaseFiles;
 import org.asyndgan.imaging.dataset.DatasetFolder;
 import org.asyndgan.imaging.dataset.HeldOut;
-import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.Split;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.volume.Listing;
@@ -48,7 +46,6 @@ import org.asyndgan.segmentation.evaluation.TextTable;
 import org.asyndgan.segmentation.evaluation.Utility;
 import org.asyndgan.segmentation.prediction.PictureScale;
 import org.asyndgan.unet.ModelFiles;
-import org.asyndgan.unet.SegmentationData;
 import org.asyndgan.unet.SegmentationTraining;
 import org.asyndgan.unet.TestSet;
 import org.asyndgan.unet.TrainingSet;
@@ -144,15 +141,14 @@ public final class EvaluateCommand implements Runnable {
                     weights.flatMap(given -> finalModel(RunFolder.findModel(given), dataset.run(), screen));
             Kind pretrained = model.isPresent() ? Kind.ADAPTED : Kind.BOTH;
             ResultFolder cache = openCache(settings, dataset, model);
-            Path images = cache.path().resolve(SegmentationData.CACHE_FOLDER);
+            Path images = cache.path().resolve("image-cache");
             try (var _ = new OnExit(() -> FolderTree.discard(images))) {
-                var real =
-                        SegmentationData.cached(settings.run(), settings.data().sites(), settings.sites(), images);
+                var real = HospitalData.forUNets(settings, images);
                 var copies = DatasetCopies.find(
                         dataset.run(),
                         samples,
                         dataset.imageFiles(),
-                        trainingSites(dataset.run(), settings, images),
+                        HospitalData.forCopyCheck(dataset.run(), settings, images),
                         cache.path().resolve("copies"),
                         screen);
                 var intensities = IntensityTable.ofWhole(settings.run(), settings.siteFolders(), samples);
@@ -397,18 +393,6 @@ public final class EvaluateCommand implements Runnable {
                         + uNets + "."
                 : "To learn from your test patients too, without a score,"
                         + " give all cases the split train in manifest.csv. The other U-Nets are in " + uNets + ".";
-    }
-
-    /** Reads each site as its worker does, with the body masks that the U-Nets' images lack. */
-    private static List<SiteDataset> trainingSites(RunSettings run, ExperimentSettings settings, Path cache) {
-        return settings.siteFolders().stream()
-                // A test patient may have trained the generator, if cases were added since.
-                .map(site -> site.withCases(site.cases().stream()
-                        .map(files -> files.with(Split.TRAIN))
-                        .toList()))
-                .map(site -> new CaseCache(cache.resolve(site.name() + ".copies"))
-                        .load(site, run.classTable(), run.dataset()))
-                .toList();
     }
 
     static List<String> alarms(long uNetSteps) {

@@ -1,11 +1,18 @@
 package org.asyndgan.cli.hospital;
 
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import org.asyndgan.base.CodedException;
-import org.asyndgan.base.ErrorCode;
 import org.asyndgan.cli.progress.Screen;
+import org.asyndgan.imaging.dataset.CaseCache;
+import org.asyndgan.imaging.dataset.CaseMemory;
+import org.asyndgan.imaging.dataset.CaseSurvey;
 import org.asyndgan.imaging.dataset.DatasetFolder;
+import org.asyndgan.imaging.dataset.Preparation;
+import org.asyndgan.imaging.dataset.SiteDataset;
+import org.asyndgan.imaging.dataset.SiteFolder;
+import org.asyndgan.imaging.dataset.Split;
 import org.asyndgan.imaging.dataset.WarningCode;
 import org.asyndgan.imaging.image.Resize;
 import org.asyndgan.imaging.inspect.AnnotationSurvey;
@@ -17,8 +24,10 @@ import org.asyndgan.imaging.inspect.NameCheck;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.segmentation.evaluation.ExperimentSettings;
 import org.asyndgan.segmentation.prediction.PictureScale;
+import org.asyndgan.unet.SegmentationData;
+import org.asyndgan.unet.SegmentationTraining;
 
-/** A hospital's cases, before they are used with a run that may have other conventions. */
+/** Fits a run, which may have other conventions, to a hospital's cases, and prepares these for an evaluation. */
 record HospitalData(DatasetFolder folder, PictureScale scale, Set<WarningCode> accepted) {
 
     /** Random crops overlap, so it takes more of them than tiles to cover a picture. */
@@ -32,12 +41,7 @@ record HospitalData(DatasetFolder folder, PictureScale scale, Set<WarningCode> a
      * @throws CodedException ADG-220 for a serious difference that is not accepted, or ADG-627 if the scale is unknown
      */
     ExperimentSettings fitTo(RunSettings run, Screen screen) {
-        if (!accepted.contains(WarningCode.CLASS_NAMES)) {
-            folder.sites()
-                    .forEach(site -> run.classTable().conflictWith(site).ifPresent(conflict -> {
-                        throw new CodedException(ErrorCode.DATA_WARNINGS, conflict + ".");
-                    }));
-        }
+        run.classTable().requireNoConflict(folder.sites(), accepted);
         DatasetSummary summary = DatasetSummary.of(folder, run.image().plane());
         screen.show(Inspection.of(folder, summary).plus(NameCheck.ofChannels(folder, run.dataset())), accepted);
         RunSettings scaled =
@@ -53,6 +57,42 @@ record HospitalData(DatasetFolder folder, PictureScale scale, Set<WarningCode> a
                             site, run.classTable(), run.image().plane(), accepted));
         }
         return new ExperimentSettings(scaled, folder, summary);
+    }
+
+    /**
+     * Prepares the samples for the U-Nets, which have no body masks.
+     *
+     * @param caches receives real images; the caller deletes it after the last access
+     * @throws CodedException ADG-412 if the disk is too small, or ADG-610 if the heap has no room for the largest picture
+     *     beside a U-Net
+     */
+    static SegmentationData forUNets(ExperimentSettings settings, Path caches) {
+        RunSettings run = settings.run();
+        for (SiteFolder site : settings.data().sites()) {
+            SegmentationTraining.memory(run)
+                    .plusImages(CaseMemory.of(site, run.dataset()).reading())
+                    .require();
+        }
+        RunSettings withoutBody = run.with("image.body", false);
+        return SegmentationData.of(
+                run,
+                settings.data().sites(),
+                settings.sites(),
+                site -> prepare(site, withoutBody, caches.resolve(site.name())));
+    }
+
+    /** Prepares each site as its worker did in the run, with all cases, because a test patient may have trained the generator. */
+    static List<SiteDataset> forCopyCheck(RunSettings run, ExperimentSettings settings, Path caches) {
+        return settings.siteFolders().stream()
+                .map(site -> site.withCases(site.cases().stream()
+                        .map(files -> files.with(Split.TRAIN))
+                        .toList()))
+                .map(site -> prepare(site, run, caches.resolve(site.name() + ".copies")))
+                .toList();
+    }
+
+    private static SiteDataset prepare(SiteFolder site, RunSettings run, Path cache) {
+        return Preparation.of(site, run.classTable(), run.dataset()).cachedIn(new CaseCache(cache), CaseSurvey.NONE);
     }
 
     /** The networks store these settings, so they segment such pictures without asking again. */

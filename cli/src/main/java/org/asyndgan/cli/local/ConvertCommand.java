@@ -5,8 +5,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.asyndgan.base.CodedException;
-import org.asyndgan.base.ErrorCode;
 import org.asyndgan.cli.dataset.RealFolder;
 import org.asyndgan.cli.dataset.SyntheticFolder;
 import org.asyndgan.cli.option.LabelOptions;
@@ -20,7 +18,6 @@ import org.asyndgan.cli.progress.Screen;
 import org.asyndgan.imaging.dataset.DatasetFolder;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.Split;
-import org.asyndgan.imaging.dataset.WarningCode;
 import org.asyndgan.imaging.inspect.DatasetSummary;
 import org.asyndgan.imaging.volume.Plane;
 import org.asyndgan.protocol.RunSettings;
@@ -95,11 +92,7 @@ public final class ConvertCommand implements Runnable {
         RunSettings run = given.orElseGet(() -> new RunPlanner(Preset.DEFAULT, Map.of())
                 .plan(DatasetSummary.of(all, Plane.NONE).profile()));
         List<SiteFolder> numbered = all.numberedAs(run.classTable()).sites();
-        if (!warnings.accepted().contains(WarningCode.CLASS_NAMES)) {
-            numbered.forEach(site -> run.classTable().conflictWith(site).ifPresent(conflict -> {
-                throw new CodedException(ErrorCode.DATA_WARNINGS, conflict + ".");
-            }));
-        }
+        run.classTable().requireNoConflict(numbered, warnings.accepted());
         write(numbered, run, screen);
     }
 

@@ -4,36 +4,32 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FileErrors;
 import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
 import org.asyndgan.discriminator.worker.DiscriminatorWorker;
-import org.asyndgan.discriminator.worker.SiteSecret;
-import org.asyndgan.generator.algorithm.dataset.DatasetPlan;
 import org.asyndgan.imaging.dataset.CaseCache;
 import org.asyndgan.imaging.dataset.ClassTable;
 import org.asyndgan.imaging.dataset.DatasetFolder;
 import org.asyndgan.imaging.dataset.DatasetSettings;
 import org.asyndgan.imaging.dataset.LabelMapping;
 import org.asyndgan.imaging.dataset.Modality;
+import org.asyndgan.imaging.dataset.Preparation;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.Split;
+import org.asyndgan.imaging.inspect.CaseFacts;
 import org.asyndgan.imaging.inspect.DatasetSummary;
-import org.asyndgan.imaging.inspect.InspectedSite;
 import org.asyndgan.imaging.inspect.Inspection;
 import org.asyndgan.imaging.inspect.NameCheck;
 import org.asyndgan.imaging.inspect.ProfileChecks;
 import org.asyndgan.imaging.volume.Plane;
 import org.asyndgan.protocol.RunSettings;
-import org.asyndgan.protocol.SharedMask;
 import org.asyndgan.protocol.SiteId;
 import org.asyndgan.runtime.checkpoint.NetworkFile;
 import org.asyndgan.segmentation.evaluation.Comparison;
@@ -50,7 +46,7 @@ public final class LocalData {
     private final Inspection inspection;
 
     /** The trial of new masks, the baselines, the copy check and the report share these. */
-    private final Map<Preparation, SiteDataset> prepared = new HashMap<>();
+    private final Map<Key, SiteDataset> prepared = new HashMap<>();
 
     private LocalData(DatasetFolder folder, DatasetSummary summary, Inspection inspection) {
         this.folder = folder;
@@ -156,8 +152,9 @@ public final class LocalData {
         for (SiteFolder site : folder.sites()) {
             CaseCache cache = DiscriminatorWorker.cache(of.state(), site.name(), "command-" + run.name());
             CaseCache ofWorker = DiscriminatorWorker.cache(of.state(), site.name(), "run-" + run.name());
-            SiteDataset images = InspectedSite.prepare(site, run.classTable(), run.dataset(), cache);
-            prepared.put(new Preparation(site, run.classTable(), run.dataset()), images);
+            SiteDataset images =
+                    Preparation.of(site, run.classTable(), run.dataset()).cachedIn(cache, CaseFacts.FOR_LATER);
+            prepared.put(new Key(site, run.classTable(), run.dataset()), images);
             if (images.trainSize() > 0) {
                 cache.shareWith(ofWorker);
             }
@@ -167,8 +164,8 @@ public final class LocalData {
     /** Returns a site's cases as its worker has them. Unless they were {@linkplain #prepare prepared}, they are read into the heap. */
     public synchronized SiteDataset load(SiteFolder site, RunSettings run) {
         return prepared.computeIfAbsent(
-                new Preparation(site, run.classTable(), run.dataset()),
-                key -> SiteDataset.load(key.site(), key.classes(), key.settings()));
+                new Key(site, run.classTable(), run.dataset()),
+                key -> Preparation.of(key.site(), key.classes(), key.settings()).onHeap());
     }
 
     /** Like {@link #load}, but without the body class, as U-Nets need it. */
@@ -214,20 +211,5 @@ public final class LocalData {
         return of.local().withholdsSliceOrder() ? masks.withoutSliceOrder() : masks;
     }
 
-    /** Makes the masks of a synthetic data set from some of a run's sites, which can take minutes. */
-    public DatasetPlan datasetPlan(RunFolder of, RunSettings run, Collection<SiteId> from) {
-        Map<SiteId, List<SharedMask>> shared = new TreeMap<>();
-        for (SiteFolder site : sites()) {
-            SiteId id = new SiteId(site.name());
-            if (from.contains(id)) {
-                shared.put(
-                        id,
-                        sharedMasks(of, loadAsShared(of, site, run), SiteSecret.read(of.state(), id))
-                                .all());
-            }
-        }
-        return DatasetPlan.of(run, shared);
-    }
-
-    private record Preparation(SiteFolder site, ClassTable classes, DatasetSettings settings) {}
+    private record Key(SiteFolder site, ClassTable classes, DatasetSettings settings) {}
 }

@@ -15,6 +15,7 @@ import org.asyndgan.generator.algorithm.mask.MaskLibrary;
 import org.asyndgan.generator.algorithm.shape.OrganChoice;
 import org.asyndgan.imaging.dataset.CaseFiles;
 import org.asyndgan.imaging.dataset.CaseMemory;
+import org.asyndgan.imaging.dataset.Preparation;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.Split;
@@ -92,7 +93,7 @@ public final class MaskRehearsal {
 
     private SiteDataset load(SiteFolder site, List<CaseFiles> cases) {
         var part = site.withCases(cases);
-        return SiteDataset.load(part, run.classTable(), run.dataset());
+        return Preparation.of(part, run.classTable(), run.dataset()).onHeap();
     }
 
     private void share(SiteDataset dataset, boolean withholdsSliceOrder) {

@@ -14,6 +14,7 @@ import org.asyndgan.base.LazyList;
 import org.asyndgan.imaging.dataset.CaseFiles;
 import org.asyndgan.imaging.dataset.DatasetFolder;
 import org.asyndgan.imaging.dataset.PngFile;
+import org.asyndgan.imaging.dataset.Preparation;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.Split;
@@ -69,7 +70,7 @@ public final class ContactSheet {
     private static SiteDataset firstCases(SiteFolder site, RunSettings run) {
         List<CaseFiles> cases = site.cases(Split.TRAIN).isEmpty() ? site.cases() : site.cases(Split.TRAIN);
         var some = site.withCases(cases.subList(0, Math.min(MAX_CASES, cases.size())));
-        return SiteDataset.load(some, run.classTable(), run.dataset());
+        return Preparation.of(some, run.classTable(), run.dataset()).onHeap();
     }
 
     private static List<TrainingSample> samples(SiteDataset images) {

@@ -8,6 +8,7 @@ import java.util.Random;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.cli.progress.Screen;
 import org.asyndgan.imaging.dataset.PngFile;
+import org.asyndgan.imaging.dataset.Preparation;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.TrainingSample;
@@ -47,7 +48,8 @@ class DatasetCopiesTest {
                 96,
                 96);
         PngFile.write(folder.resolve("site/labels/a.png"), new int[96 * 96], 1, 96, 96);
-        SiteDataset site = SiteDataset.load(SiteFolder.open(folder.resolve("site")), run.classTable(), run.dataset());
+        SiteDataset site = Preparation.of(SiteFolder.open(folder.resolve("site")), run.classTable(), run.dataset())
+                .onHeap();
 
         try (Screen screen = Screen.open()) {
             assertThat(DatasetCopies.find(run, List.of(), List.of(), List.of(site), folder.resolve("copies"), screen)

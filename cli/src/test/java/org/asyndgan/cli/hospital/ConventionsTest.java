@@ -27,7 +27,7 @@ import org.asyndgan.cli.plan.RunPlanner;
 import org.asyndgan.imaging.dataset.DatasetFolder;
 import org.asyndgan.imaging.dataset.LabelReader;
 import org.asyndgan.imaging.dataset.LoadedCase;
-import org.asyndgan.imaging.dataset.SiteDataset;
+import org.asyndgan.imaging.dataset.Preparation;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.dataset.Warning;
@@ -83,8 +83,10 @@ class ConventionsTest {
                                 "image.body",
                                 false))
                 .plan(DatasetSummary.of(DatasetFolder.open(site)).profile());
-        List<TrainingSample> samples =
-                SegmentationData.windows(run, SiteDataset.load(SiteFolder.open(site), run.classTable(), run.dataset()));
+        List<TrainingSample> samples = SegmentationData.windows(
+                run,
+                Preparation.of(SiteFolder.open(site), run.classTable(), run.dataset())
+                        .onHeap());
         new SyntheticFolder(Files.createDirectory(centre.resolve("synthetic"))).writeSamples(samples, run);
         try (var uNet = new SegmentationTraining(run, List.of())) {
             uNet.learnFrom(samples);

@@ -19,6 +19,7 @@ import org.asyndgan.cli.dataset.SyntheticFolder;
 import org.asyndgan.cli.dataset.TestSamples;
 import org.asyndgan.discriminator.worker.SitePurge;
 import org.asyndgan.imaging.dataset.Modality;
+import org.asyndgan.imaging.dataset.Preparation;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.Split;
@@ -249,9 +250,11 @@ class EvaluateCommandTest {
         RunSettings run =
                 RUN.with(Map.of("image.size", 32, "image.labels", List.of(0, 255), "image.channels", Modality.RGB));
         Path site = Path.of("../samples/nuclei/fluorescence-b");
-        SiteDataset real = SiteDataset.load(SiteFolder.open(site), run.classTable(), run.dataset());
-        SiteDataset stranger = SiteDataset.load(
-                SiteFolder.open(site.resolveSibling("fluorescence-a")), run.classTable(), run.dataset());
+        SiteDataset real = Preparation.of(SiteFolder.open(site), run.classTable(), run.dataset())
+                .onHeap();
+        SiteDataset stranger = Preparation.of(
+                        SiteFolder.open(site.resolveSibling("fluorescence-a")), run.classTable(), run.dataset())
+                .onHeap();
         Path dataset = Files.createDirectory(root.resolve("synthetic"));
         new SyntheticFolder(dataset)
                 .writeSamples(

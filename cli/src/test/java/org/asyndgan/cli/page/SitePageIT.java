@@ -29,6 +29,7 @@ import org.asyndgan.discriminator.approval.AuditLog;
 import org.asyndgan.imaging.dataset.ClassTable;
 import org.asyndgan.imaging.dataset.DatasetSettings;
 import org.asyndgan.imaging.dataset.Modality;
+import org.asyndgan.imaging.dataset.Preparation;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.image.EightBit;
@@ -239,10 +240,11 @@ class SitePageIT {
     }
 
     private static List<byte[]> linesOfRealImages() {
-        SiteDataset dataset = SiteDataset.load(
-                SiteFolder.open(DATA).named("mercy"),
-                new ClassTable(List.of(0, 255)),
-                DatasetSettings.resized(SIDE, Modality.GREY));
+        SiteDataset dataset = Preparation.of(
+                        SiteFolder.open(DATA).named("mercy"),
+                        new ClassTable(List.of(0, 255)),
+                        DatasetSettings.resized(SIDE, Modality.GREY))
+                .onHeap();
         List<byte[]> lines = new ArrayList<>();
         for (int i = 0; i < dataset.trainSize(); i++) {
             byte[] pixels = EightBit.encode(dataset.sample(i, 0).image());

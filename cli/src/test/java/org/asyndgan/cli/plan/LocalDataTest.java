@@ -33,8 +33,9 @@ class LocalDataTest {
         var local = new LocalSettings(folder.resolve("data").toString(), List.of(), Scoring.ALL_REAL, Map.of());
         LocalData data = LocalData.of(local, RunFolder.create(folder, "first"), Plane.NONE);
         Comparison baselines = data.baselines(RUN, folder.resolve("baselines"));
-        List<TrainingSample> samples =
-                SegmentationData.load(RUN, data.sites(), data.siteNames()).training();
+        List<TrainingSample> samples = SegmentationData.of(
+                        RUN, data.sites(), data.siteNames(), site -> data.loadLabelled(site, RUN))
+                .training();
 
         UNetScore synthetic = save(TrainingSet.ASYNDGAN, ModelFiles.NETWORK, 1, baselines, samples);
         assertThat(data.scoresIn(folder)).as("without rounds").containsExactly(synthetic);

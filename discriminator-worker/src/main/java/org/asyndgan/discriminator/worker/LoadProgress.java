@@ -4,12 +4,13 @@ import java.time.Duration;
 import org.asyndgan.discriminator.algorithm.denoiser.DenoiserPlan;
 import org.asyndgan.imaging.dataset.CaseFiles;
 import org.asyndgan.imaging.dataset.CaseMemory;
+import org.asyndgan.imaging.dataset.CaseSurvey;
 import org.asyndgan.imaging.dataset.Scan;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.Split;
 import org.asyndgan.imaging.image.Resize;
 import org.asyndgan.imaging.inspect.CaseFacts;
-import org.asyndgan.imaging.inspect.InspectedSite;
+import org.asyndgan.imaging.inspect.SiteSurvey;
 import org.asyndgan.networks.RunNetworks;
 import org.asyndgan.nn.backend.MemoryEstimate;
 import org.asyndgan.protocol.RunSettings;
@@ -19,7 +20,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Logs how many of a site's cases are loaded, and ends the loading as soon as the run turns out to be too large. */
-final class LoadProgress implements InspectedSite.Listener {
+final class LoadProgress {
 
     private static final Logger LOG = LoggerFactory.getLogger(LoadProgress.class);
     private static final Duration LOG_INTERVAL = Duration.ofSeconds(10);
@@ -64,9 +65,22 @@ final class LoadProgress implements InspectedSite.Listener {
         LOG.info("Checking the site's files. The networks need {} run={} cases={}", fixedMemory, run.name(), total);
     }
 
+    /** Follows a preparation, and adds the facts of each case to the survey of the site. */
+    CaseSurvey<CaseFacts> feeding(SiteSurvey survey) {
+        return new CaseSurvey<>(
+                CaseFacts.class,
+                decoded -> {
+                    preparing(decoded.scan());
+                    return CaseFacts.of(decoded);
+                },
+                (file, facts) -> {
+                    survey.add(file, facts);
+                    loaded(file, facts.grid());
+                });
+    }
+
     /** Refuses a scale that only magnifies the pixels, or at which one slice does not fit into the heap. */
-    @Override
-    public synchronized void preparing(Scan scan) {
+    private synchronized void preparing(Scan scan) {
         Resize scaled = scan.scaled(run.dataset());
         int size = run.image().size();
         long pixels = (long) Math.max(size, scaled.height()) * Math.max(size, scaled.width());
@@ -82,8 +96,7 @@ final class LoadProgress implements InspectedSite.Listener {
         prepared++;
     }
 
-    @Override
-    public synchronized void loaded(CaseFiles file, CaseFacts.Grid grid) {
+    private synchronized void loaded(CaseFiles file, CaseFacts.Grid grid) {
         if (file.split() == Split.TRAIN) {
             Resize scaled = grid.scaled(run.dataset());
             smallest = smallest.min(new SiteImages.CaseSize(file.name(), Math.max(scaled.height(), scaled.width())));

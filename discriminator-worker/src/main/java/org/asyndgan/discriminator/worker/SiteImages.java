@@ -15,6 +15,7 @@ import org.asyndgan.imaging.dataset.DatasetException;
 import org.asyndgan.imaging.dataset.DatasetFolder;
 import org.asyndgan.imaging.dataset.DatasetSettings;
 import org.asyndgan.imaging.dataset.LabelMapping;
+import org.asyndgan.imaging.dataset.Preparation;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.Split;
@@ -22,11 +23,12 @@ import org.asyndgan.imaging.dataset.Warning;
 import org.asyndgan.imaging.dataset.WarningCode;
 import org.asyndgan.imaging.inspect.Conventions;
 import org.asyndgan.imaging.inspect.DataProfile;
-import org.asyndgan.imaging.inspect.InspectedSite;
+import org.asyndgan.imaging.inspect.DatasetSummary;
 import org.asyndgan.imaging.inspect.Inspection;
 import org.asyndgan.imaging.inspect.LabelLegend;
 import org.asyndgan.imaging.inspect.NameCheck;
 import org.asyndgan.imaging.inspect.ProfileChecks;
+import org.asyndgan.imaging.inspect.SiteSurvey;
 import org.asyndgan.networks.RunNetworks;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SharedMask;
@@ -110,28 +112,31 @@ record SiteImages(
                     ? new DatasetException(ErrorCode.SETTING_INVALID, conflict.get() + ".")
                     : SettingsException.refused(conflict.get());
         }
-        DatasetFolder alone = new DatasetFolder(Path.of(properties.data()), List.of(folder));
+        DatasetFolder alone = DatasetFolder.of(folder);
         Inspection channels = NameCheck.ofChannels(alone, run.dataset());
         channels.findings().forEach(finding -> LOG.warn("{}", finding));
         channels.requireAccepted(properties.accepted());
         boolean skipsBody = run.image().body() && properties.withholdBody();
         DatasetSettings settings = (skipsBody ? run.with("image.body", false) : run).dataset();
         var progress = new LoadProgress(run, folder, heldBytes, !properties.withholdDenoiser());
-        InspectedSite read =
-                InspectedSite.load(Path.of(properties.data()), folder, run.classTable(), settings, cache, progress);
-        SiteDataset dataset = skipsBody ? read.dataset().withEmptyBody() : read.dataset();
+        Preparation preparation = Preparation.of(folder, run.classTable(), settings);
+        var survey = new SiteSurvey(folder, preparation.labels());
+        SiteDataset prepared = preparation.cachedIn(cache, progress.feeding(survey));
+        DatasetSummary summary = survey.summary(run.classTable());
+        Inspection inspection = Inspection.of(alone, summary);
+        SiteDataset dataset = skipsBody ? prepared.withEmptyBody() : prepared;
         requireSameMeaning(run, dataset);
-        List<Warning> differences = differences(run, read.summary().profile());
+        List<Warning> differences = differences(run, summary.profile());
         if (!differences.isEmpty()) {
             LOG.warn("Some conventions differ from the run's, which the dry run lists count={}", differences.size());
         }
 
-        int warnings = read.inspection().warnings().size();
+        int warnings = inspection.warnings().size();
         if (warnings > 0) {
             LOG.warn("The data has warnings, which `asyndgan inspect` or the dry run lists count={}", warnings);
         }
         try {
-            read.inspection().requireAccepted(properties.accepted());
+            inspection.requireAccepted(properties.accepted());
         } catch (DatasetException e) {
             // A renumbered class also looks like a missing one, whose remedy would be wrong. Both errors have one code.
             Warning.requireAccepted(differences, properties.accepted());
@@ -143,7 +148,7 @@ record SiteImages(
                 progress.heapBytes(),
                 progress.smallest(),
                 folder,
-                LabelLegend.of(run.classTable(), read.summary()),
+                LabelLegend.of(run.classTable(), summary),
                 differences);
     }
 
@@ -163,8 +168,7 @@ record SiteImages(
     /** Describes how the site's names are matched to each other and to a run's. It names files, so it is not for logs. */
     static List<String> names(SiteProperties properties, RunSettings run) {
         SiteFolder folder = list(properties).numberedAs(run.classTable());
-        return NameCheck.of(new DatasetFolder(Path.of(properties.data()), List.of(folder)), run.dataset())
-                .findings();
+        return NameCheck.of(DatasetFolder.of(folder), run.dataset()).findings();
     }
 
     /** Refuses a run in which the site's classes or missing channels would silently spoil the synthetic images. */

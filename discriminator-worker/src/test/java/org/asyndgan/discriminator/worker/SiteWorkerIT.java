@@ -43,6 +43,7 @@ import org.asyndgan.discriminator.approval.SiteDecisions;
 import org.asyndgan.imaging.dataset.ClassTable;
 import org.asyndgan.imaging.dataset.DatasetSettings;
 import org.asyndgan.imaging.dataset.Modality;
+import org.asyndgan.imaging.dataset.Preparation;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.Split;
@@ -219,7 +220,8 @@ class SiteWorkerIT {
         site.stop();
 
         assertThat(manifests(run).get(manifests).participation().reason()).matches("[1-9]0+ % done");
-        SiteDataset real = SiteDataset.load(SiteFolder.open(data).named("mercy"), run.classTable(), run.dataset());
+        SiteDataset real = Preparation.of(SiteFolder.open(data).named("mercy"), run.classTable(), run.dataset())
+                .onHeap();
         byte[] secret = SiteSecret.read(folder.resolve("state"), MERCY);
         try (LocalSite undisturbed = LocalSite.of(run, real, secret)) {
             DenoiserTraining training = undisturbed.trainDenoiser();
@@ -306,7 +308,8 @@ class SiteWorkerIT {
         RunSettings run = open(RUN);
         answer(start(Map.of()), run, 0, 1).stop();
         Path data = folder.resolve("data");
-        SiteDataset approved = SiteDataset.load(SiteFolder.open(data).named("mercy"), run.classTable(), run.dataset());
+        SiteDataset approved = Preparation.of(SiteFolder.open(data).named("mercy"), run.classTable(), run.dataset())
+                .onHeap();
         Path image = files(data.resolve("images")).get(0);
         for (String kind : List.of("images", "labels")) {
             Files.copy(data.resolve(kind).resolve(image.getFileName()), data.resolve(kind + "/added.png"));
@@ -498,10 +501,11 @@ class SiteWorkerIT {
     @Test
     void pausesAtACopyUntilAPersonAcknowledgesItAndThenContinuesAfterIt() throws IOException {
         RunSettings run = open(RUN.with("name", "copied"));
-        SiteDataset real = SiteDataset.load(
-                SiteFolder.open(folder.resolve("data")),
-                new ClassTable(run.image().labels()),
-                run.dataset());
+        SiteDataset real = Preparation.of(
+                        SiteFolder.open(folder.resolve("data")),
+                        new ClassTable(run.image().labels()),
+                        run.dataset())
+                .onHeap();
         Started site = answer(start(Map.of()), run, 0, 1);
 
         sendBatches(run, 1, 2, real.sample(2, 0).image().reshape(1, 1, SIDE, SIDE));
@@ -533,7 +537,8 @@ class SiteWorkerIT {
     @Test
     void pausesAtForgedOffsetsInsteadOfAnsweringACopy() throws IOException {
         RunSettings run = open(RUN.with("name", "forged"));
-        SiteDataset real = SiteDataset.load(SiteFolder.open(folder.resolve("data")), run.classTable(), run.dataset());
+        SiteDataset real = Preparation.of(SiteFolder.open(folder.resolve("data")), run.classTable(), run.dataset())
+                .onHeap();
         answer(start(Map.of()), run, 0, 1).stop();
         Topic<SyntheticBatch> topic = link.topics(run).synthetic(MERCY);
         try (var writer =
@@ -752,8 +757,9 @@ class SiteWorkerIT {
         copy(folder.resolve("leaves/masks"), set.resolve("labels"), PAIRS + 1);
         manifest(set, pictures);
         SiteFolder files = SiteFolder.open(set).named("read");
-        SiteDataset read =
-                SiteDataset.load(files, new ClassTable(List.of(0, 1)), DatasetSettings.resized(SIDE, Modality.RGB));
+        SiteDataset read = Preparation.of(
+                        files, new ClassTable(List.of(0, 1)), DatasetSettings.resized(SIDE, Modality.RGB))
+                .onHeap();
         List<String> names =
                 files.cases(Split.TRAIN).stream().map(sample -> sample.name()).toList();
         assertThat(names).hasSize(PAIRS);

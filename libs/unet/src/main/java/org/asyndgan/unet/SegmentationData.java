@@ -1,6 +1,5 @@
 package org.asyndgan.unet;
 
-import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -10,10 +9,8 @@ import java.util.function.Function;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.LazyList;
 import org.asyndgan.base.Seed;
-import org.asyndgan.imaging.dataset.CaseCache;
 import org.asyndgan.imaging.dataset.CaseMemory;
 import org.asyndgan.imaging.dataset.DatasetException;
-import org.asyndgan.imaging.dataset.DatasetSettings;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.Split;
@@ -31,47 +28,13 @@ import org.asyndgan.protocol.RunSettings;
 public record SegmentationData(
         Map<String, List<TrainingSample>> trainingBySite, Map<String, List<TrainingSample>> validationBySite) {
 
-    /** The name of the folder for {@link #cached}, within a command's private folder. */
-    public static final String CACHE_FOLDER = "image-cache";
-
     /**
-     * Loads the held-out samples of all sites and the training samples of the sites in {@code toTrainOn} into the heap.
+     * Takes the held-out samples of all sites, and the training samples of the sites in {@code toTrainOn}.
      *
-     * @throws org.asyndgan.base.CodedException if a file does not fit the run, or ADG-214 if there are test cases, but none has any foreground
+     * @param loader prepares the given cases, without body masks
+     * @throws org.asyndgan.base.CodedException ADG-214 if there are test cases, but none has any foreground
      */
-    public static SegmentationData load(RunSettings run, List<SiteFolder> sites, Collection<String> toTrainOn) {
-        return collect(run, sites, toTrainOn, site -> SiteDataset.load(site, run.classTable(), settings(run)));
-    }
-
-    /**
-     * Like {@link #load}, but keeps the images on disk, in one {@link CaseCache} per site. Only one case per thread is in
-     * the heap.
-     *
-     * @param folder receives the real images, and must hold nothing else; the caller deletes it after the last access
-     * @throws org.asyndgan.base.CodedException also ADG-412 if the disk is too small, or ADG-610 if the heap has no
-     *     room for the largest picture beside a U-Net
-     */
-    public static SegmentationData cached(
-            RunSettings run, List<SiteFolder> sites, Collection<String> toTrainOn, Path folder) {
-        for (SiteFolder site : sites) {
-            SegmentationTraining.memory(run)
-                    .plusImages(
-                            CaseMemory.of(used(site, toTrainOn), run.dataset()).reading())
-                    .require();
-        }
-        return collect(
-                run,
-                sites,
-                toTrainOn,
-                site -> new CaseCache(folder.resolve(site.name())).load(site, run.classTable(), settings(run)));
-    }
-
-    private static DatasetSettings settings(RunSettings run) {
-        return run.with("image.body", false).dataset();
-    }
-
-    /** Like {@link #load}, with a loader that returns the given cases without body masks. */
-    public static SegmentationData collect(
+    public static SegmentationData of(
             RunSettings run,
             List<SiteFolder> sites,
             Collection<String> toTrainOn,
@@ -116,7 +79,7 @@ public record SegmentationData(
                         new Crop(0, 0, run.image().size())));
     }
 
-    /** Estimates from picture headers the heap that {@link #load} needs: all images plus the largest case's buffers. */
+    /** Estimates from picture headers the heap that these sites need without a cache: all images plus the largest case's buffers. */
     public static long heapBytes(RunSettings run, List<SiteFolder> sites, Collection<String> toTrainOn) {
         long kept = 0;
         long reading = 0;

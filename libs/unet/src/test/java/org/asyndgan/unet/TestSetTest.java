@@ -14,6 +14,7 @@ import org.asyndgan.fixture.LinearNetwork;
 import org.asyndgan.fixture.TinySites;
 import org.asyndgan.imaging.dataset.DatasetFolder;
 import org.asyndgan.imaging.dataset.HeldOut;
+import org.asyndgan.imaging.dataset.Preparation;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.unet.dice.SegmentationScore;
@@ -112,7 +113,12 @@ class TestSetTest {
     void refusesTestCasesWithoutForeground() throws IOException {
         write("mercy", "a", 8, 8, rows(0, 4), (y, x) -> 0);
 
-        assertThatThrownBy(() -> SegmentationData.load(RUN, sites(), List.of()))
+        assertThatThrownBy(() -> SegmentationData.of(
+                        RUN,
+                        sites(),
+                        List.of(),
+                        site -> Preparation.of(site, RUN.classTable(), RUN.dataset())
+                                .onHeap()))
                 .hasMessageContainingAll("mercy", "background", "ADG-214");
     }
 

@@ -86,9 +86,7 @@ public final class Comparison {
                 .plusImages(SegmentationData.heapBytes(run, data.sites(), settings.sites()))
                 .require();
         return new Comparison(
-                settings,
-                new ResultFolder(results),
-                SegmentationData.collect(run, data.sites(), settings.sites(), loader));
+                settings, new ResultFolder(results), SegmentationData.of(run, data.sites(), settings.sites(), loader));
     }
 
     /**

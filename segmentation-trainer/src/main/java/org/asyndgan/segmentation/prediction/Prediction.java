@@ -36,6 +36,7 @@ import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.inspect.LabelLegend;
 import org.asyndgan.imaging.inspect.NameCheck;
 import org.asyndgan.imaging.volume.DicomScan;
+import org.asyndgan.imaging.volume.FileFormats;
 import org.asyndgan.imaging.volume.Listing;
 import org.asyndgan.imaging.volume.Plane;
 import org.asyndgan.imaging.volume.Radiograph;
@@ -301,7 +302,7 @@ public record Prediction(
                     ErrorCode.PREDICTION_INPUT_INVALID,
                     failures.isEmpty()
                             ? images + " is not an image and contains none. The supported formats are "
-                                    + ScanFiles.FORMATS + "."
+                                    + FileFormats.names() + "."
                             : String.join("\n", failures));
         }
         return files;

@@ -27,7 +27,7 @@ import org.asyndgan.discriminator.algorithm.gradient.TinySite;
 import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
 import org.asyndgan.discriminator.algorithm.secret.SimulatedSecret;
 import org.asyndgan.imaging.dataset.Modality;
-import org.asyndgan.imaging.dataset.SiteDataset;
+import org.asyndgan.imaging.dataset.Preparation;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.Box;
@@ -347,7 +347,9 @@ class CopyCheckTest {
                 Map.of("image.size", 64, "image.channels", List.of("R", "G", "B"), "image.labels", List.of(0, 255)));
         SiteFolder folder = SiteFolder.open(Path.of("../samples/nuclei/fluorescence-a"));
         SharedMasks masks = SharedMasks.of(
-                run, SiteDataset.load(folder, run.classTable(), run.dataset()), SimulatedSecret.of(1, TinySite.MERCY));
+                run,
+                Preparation.of(folder, run.classTable(), run.dataset()).onHeap(),
+                SimulatedSecret.of(1, TinySite.MERCY));
         var search = new DatasetCopyFinder(run, masks);
 
         assertThat(masks.ids())

@@ -27,6 +27,7 @@ import org.asyndgan.discriminator.algorithm.copycheck.CopyFinder;
 import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
 import org.asyndgan.fixture.MemorySnapshots;
 import org.asyndgan.imaging.dataset.PngFile;
+import org.asyndgan.imaging.dataset.Preparation;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.TrainingSample;
@@ -153,7 +154,8 @@ class DenoiserTrainingTest {
             PngFile.write(site.resolve("images/" + i + ".png"), pixels, 1, 64, 64);
             PngFile.write(site.resolve("labels/" + i + ".png"), new int[64 * 64], 1, 64, 64);
         }
-        SiteDataset images = SiteDataset.load(SiteFolder.open(site).named("mercy"), RUN.classTable(), RUN.dataset());
+        SiteDataset images = Preparation.of(SiteFolder.open(site).named("mercy"), RUN.classTable(), RUN.dataset())
+                .onHeap();
         SharedMasks masks = SharedMasks.of(LONG_RUN, images, new byte[16]);
 
         assertThat(DenoiserTraining.completed(LocalSite.denoiserPlan(LONG_RUN, masks, new byte[16]))
@@ -562,7 +564,8 @@ class DenoiserTrainingTest {
             PngFile.write(site.resolve("labels/" + i + ".png"), new int[30 * 300], 1, 30, 300);
         }
         RunSettings run = RUN.with("image.fit", "CROP");
-        SiteDataset images = SiteDataset.load(SiteFolder.open(site).named("mercy"), run.classTable(), run.dataset());
+        SiteDataset images = Preparation.of(SiteFolder.open(site).named("mercy"), run.classTable(), run.dataset())
+                .onHeap();
         DenoiserPlan plan = LocalSite.denoiserPlan(run, SharedMasks.of(run, images, new byte[16]), new byte[16]);
 
         assertThat(DenoiserTraining.completed(plan).verdict()).isEqualTo(DenoiserVerdict.SIMILAR_HALVES);

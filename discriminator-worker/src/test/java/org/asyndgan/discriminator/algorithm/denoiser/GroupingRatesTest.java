@@ -24,6 +24,7 @@ import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
 import org.asyndgan.imaging.dataset.DatasetFolder;
 import org.asyndgan.imaging.dataset.Modality;
 import org.asyndgan.imaging.dataset.PngFile;
+import org.asyndgan.imaging.dataset.Preparation;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.Split;
@@ -152,7 +153,7 @@ class GroupingRatesTest {
     private static SiteDataset load(SiteFolder site, RunSettings run) {
         SiteFolder untested = site.withCases(
                 site.cases().stream().map(files -> files.with(Split.TRAIN)).toList());
-        return SiteDataset.load(untested, run.classTable(), run.dataset());
+        return Preparation.of(untested, run.classTable(), run.dataset()).onHeap();
     }
 
     /** The middle picture of random people. The first {@code filmed} have frames of it instead. */

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
-import org.asyndgan.imaging.dataset.SiteDataset;
+import org.asyndgan.imaging.dataset.Preparation;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.image.Grey;
 import org.asyndgan.protocol.RunSettings;
@@ -23,7 +23,8 @@ class GreyProjectionTest {
         RunSettings run =
                 RunSettings.DEFAULT.with(Map.of("image.size", 16, "image.channels", List.of(channels.split(" "))));
         SiteFolder folder = SiteFolder.open(Path.of("../samples/nuclei", site));
-        var masks = SharedMasks.of(run, SiteDataset.load(folder, run.classTable(), run.dataset()), new byte[16]);
+        var masks = SharedMasks.of(
+                run, Preparation.of(folder, run.classTable(), run.dataset()).onHeap(), new byte[16]);
 
         assertThat(GreyProjection.isNeeded(run.with("generator.kind", "DIRECT"), masks))
                 .isEqualTo(isNeeded);

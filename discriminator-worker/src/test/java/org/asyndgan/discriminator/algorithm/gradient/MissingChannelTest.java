@@ -17,6 +17,7 @@ import org.asyndgan.discriminator.algorithm.denoiser.DenoiserVerdict;
 import org.asyndgan.discriminator.algorithm.denoiser.SmallSite;
 import org.asyndgan.fixture.TinySites;
 import org.asyndgan.imaging.dataset.DatasetJson;
+import org.asyndgan.imaging.dataset.Preparation;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.image.LabelMap;
@@ -149,7 +150,8 @@ class MissingChannelTest {
     }
 
     private LocalSite open(RunSettings run) {
-        SiteDataset dataset = SiteDataset.load(SiteFolder.open(folder).named("mercy"), run.classTable(), run.dataset());
+        SiteDataset dataset = Preparation.of(SiteFolder.open(folder).named("mercy"), run.classTable(), run.dataset())
+                .onHeap();
         assertThat(dataset.missingChannels()).containsExactly("T2");
         return LocalSite.of(run, dataset, new byte[16]);
     }

@@ -16,6 +16,7 @@ import org.asyndgan.discriminator.algorithm.secret.KeyedRandom;
 import org.asyndgan.discriminator.algorithm.secret.SimulatedSecret;
 import org.asyndgan.fixture.TinySites;
 import org.asyndgan.imaging.dataset.ClassTable;
+import org.asyndgan.imaging.dataset.Preparation;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.protocol.RunSettings;
@@ -76,8 +77,11 @@ class RealSamplesTest {
     @Test
     void cropsFollowFromTheSecret(@TempDir Path root) {
         RunSettings run = TinySite.RUN.with(Map.of("image.loadSize", 16, "image.fit", "CROP", "image.views", 4));
-        SiteDataset dataset = SiteDataset.load(
-                SiteFolder.open(TinySites.in(root, "mercy").get(0)), new ClassTable(List.of(0, 255)), run.dataset());
+        SiteDataset dataset = Preparation.of(
+                        SiteFolder.open(TinySites.in(root, "mercy").get(0)),
+                        new ClassTable(List.of(0, 255)),
+                        run.dataset())
+                .onHeap();
 
         assertThat(Stream.of(7, 7, 8)
                         .map(secret -> SharedMasks.of(run, dataset, SimulatedSecret.of(secret, TinySite.MERCY)))

@@ -18,8 +18,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.BiConsumer;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -38,7 +36,7 @@ import org.asyndgan.imaging.volume.VolumeFiles;
 /**
  * Keeps a site's prepared cases on disk, so that they need no heap and are prepared only once. It holds real images.
  *
- * <p>There is one folder per combination of settings, and at most two: the one last {@linkplain #pin pinned} and the one
+ * <p>There is one folder per combination of settings and survey, and at most two: the one last {@linkplain #pin pinned} and the one
  * last loaded. An entry is named by a hash of the case's files, so changed data never finds an old entry. Not thread-safe.
  */
 public final class CaseCache {
@@ -74,21 +72,10 @@ public final class CaseCache {
         this.intact = new FileMemo<>(clock, file -> new CacheEntry(file).isIntact());
     }
 
-    /**
-     * Loads a site as {@link SiteDataset#load} does, but decodes only the cases that have no intact entry.
-     *
-     * @return a data set that is readable until the next load, unless it is pinned
-     * @throws CodedException ADG-412 if the cache cannot be written or its disk is too small
-     */
-    public <F> SiteDataset load(
-            SiteFolder site, LabelReader labels, ClassTable classes, DatasetSettings settings, Survey<F> survey) {
-        lastLoaded = hash(
-                FORMAT,
-                settings,
-                classes.values(),
-                labels.rule(),
-                site.description().matchesLabelsByIndex(),
-                new TreeMap<>(site.description().classes()));
+    /** Returns the site's cases in order, and prepares only those that have no intact entry. */
+    List<PreparedCase> load(Preparation preparation, CaseSurvey<?> survey) {
+        SiteFolder site = preparation.site();
+        lastLoaded = hash(FORMAT, preparation.rule(), survey.type().getSimpleName());
         isFull = false;
         Path folder = root.resolve(lastLoaded);
         Map<CaseFiles, Path> entries = new LinkedHashMap<>();
@@ -108,17 +95,12 @@ public final class CaseCache {
             var bytes = new AtomicLong();
             Set<CaseFiles> waiting = new HashSet<>(missing);
             Parallel.forEach(
-                    "cases of " + site.name() + " prepared",
+                    preparation.progressUnit(),
                     site.cases(),
                     file -> {
                         var entry = new CacheEntry(entries.get(file));
                         if (missing.contains(file)) {
-                            prepare(
-                                    entry,
-                                    LoadedCase.read(site, file, labels, settings.plane()),
-                                    classes,
-                                    settings,
-                                    survey);
+                            prepare(entry, preparation.read(file), preparation, survey);
                         }
                         return entry;
                     },
@@ -139,10 +121,10 @@ public final class CaseCache {
         } catch (IOException e) {
             throw unusable(root, e);
         }
-        return SiteDataset.collect(site, settings, cases);
+        return cases;
     }
 
-    private <F> PreparedCase open(CacheEntry entry, CaseFiles file, Survey<F> survey) {
+    private <F> PreparedCase open(CacheEntry entry, CaseFiles file, CaseSurvey<F> survey) {
         try {
             CacheEntry.Index index = entry.index();
             survey.consumer().accept(file, index.factsAs(survey.type()));
@@ -167,12 +149,6 @@ public final class CaseCache {
         } catch (IOException | UnsupportedOperationException e) {
             // Sharing only saves time and space.
         }
-    }
-
-    /** Loads a site without a survey. A cache must be used either always with one or never. */
-    public SiteDataset load(SiteFolder site, ClassTable classes, DatasetSettings settings) {
-        var none = new Survey<>(String.class, loaded -> "", (file, facts) -> {});
-        return load(site, LabelReader.of(site), classes, settings, none);
     }
 
     /** Keeps the last loaded data set readable until {@link #release}, and its folder until another one is pinned. */
@@ -241,19 +217,19 @@ public final class CaseCache {
         }
     }
 
-    private void prepare(
-            CacheEntry entry, LoadedCase loaded, ClassTable classes, DatasetSettings settings, Survey<?> survey) {
+    private void prepare(CacheEntry entry, LoadedCase loaded, Preparation preparation, CaseSurvey<?> survey) {
         if (!entry.path().endsWith(key(loaded.file()))) {
             throw new CodedException(
                     ErrorCode.CACHE_UNUSABLE,
                     "The site's files changed while they were being prepared. Restart the worker once they are complete.");
         }
-        Object facts = survey.facts().apply(loaded);
+        Object facts = survey.measure().apply(loaded);
+        DatasetSettings settings = preparation.settings();
         Resize size = loaded.scan().scaled(settings);
         long pixels =
                 (long) Math.max(settings.imageSize(), size.height()) * Math.max(settings.imageSize(), size.width());
         requireRoom(CaseMemory.keptBytes(loaded.scan().slices() * pixels, settings));
-        PreparedCase prepared = PreparedCase.of(loaded, classes, settings);
+        PreparedCase prepared = preparation.prepare(loaded);
         try {
             // The checksum detects what a power failure leaves behind.
             AtomicFile.writeWithoutSync(
@@ -312,12 +288,4 @@ public final class CaseCache {
                         + ". Check its permissions and free disk space, and restart the worker, which rebuilds it.",
                 e);
     }
-
-    /**
-     * What the caller needs to know about each case at native resolution. It is cached as JSON, field by field.
-     *
-     * @param facts called only for a case that must be prepared, before it is resampled, and on any thread
-     * @param consumer called for every case, in order
-     */
-    public record Survey<F>(Class<F> type, Function<LoadedCase, F> facts, BiConsumer<CaseFiles, F> consumer) {}
 }

@@ -5,11 +5,13 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.image.RawImage;
@@ -84,6 +86,15 @@ public record ClassTable(List<Integer> values, Map<Integer, String> names) {
                 + new TreeMap<>(names)
                 + "; " + adviceFor(site)
                 + ", or add --accept class-names if only the spelling differs");
+    }
+
+    /** Fails with ADG-220 if the class names of a site contradict these, unless the user has accepted that. */
+    public void requireNoConflict(List<SiteFolder> sites, Set<WarningCode> accepted) {
+        if (!accepted.contains(WarningCode.CLASS_NAMES)) {
+            sites.forEach(site -> conflictWith(site).ifPresent(conflict -> {
+                throw new CodedException(ErrorCode.DATA_WARNINGS, conflict + ".");
+            }));
+        }
     }
 
     /** Gives each of a site's classes its value in this table, and drops its further classes. */

@@ -33,6 +33,11 @@ public record DatasetFolder(Path root, List<SiteFolder> sites, List<String> skip
         this(root, sites, List.of());
     }
 
+    /** The data set of one site alone. */
+    public static DatasetFolder of(SiteFolder site) {
+        return new DatasetFolder(site.path(), List.of(site));
+    }
+
     /**
      * Finds the sites and their cases, as {@link SiteFolder#open(Path)} does.
      *

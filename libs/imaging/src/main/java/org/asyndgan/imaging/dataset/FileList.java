@@ -128,7 +128,7 @@ public final class FileList {
         }
         var none = new SkippedFiles.Count().total(List.of());
         return new SiteFolder(
-                content.site(), PatientGroups.byDicomId(cases), LabelMapping.NONE, content.description(), none);
+                folder, content.site(), PatientGroups.byDicomId(cases), LabelMapping.NONE, content.description(), none);
     }
 
     private Path withoutAdditions(String entry, Case one, Path links) throws IOException {

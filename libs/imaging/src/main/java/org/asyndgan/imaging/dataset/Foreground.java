@@ -9,6 +9,7 @@ import java.util.stream.IntStream;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.imaging.file.ImageDecoder;
 import org.asyndgan.imaging.image.RawImage;
+import org.asyndgan.imaging.volume.FileFormats;
 import org.asyndgan.imaging.volume.MaskDigest;
 import org.asyndgan.imaging.volume.SizeLimits;
 import org.asyndgan.imaging.volume.VolumeFiles;
@@ -43,7 +44,7 @@ final class Foreground {
     }
 
     private static MaskDigest readDigest(Path label) {
-        if (!SiteFolder.hasImageExtension(label)) {
+        if (!FileFormats.hasPictureExtension(label)) {
             return VolumeFiles.digest(label);
         }
         RawImage picture = picture(label);
@@ -55,7 +56,7 @@ final class Foreground {
     }
 
     private static IntSummaryStatistics read(Path label) {
-        if (!SiteFolder.hasImageExtension(label)) {
+        if (!FileFormats.hasPictureExtension(label)) {
             return VolumeFiles.labelValues(label);
         }
         RawImage picture = picture(label);

@@ -11,6 +11,7 @@ import org.asyndgan.imaging.file.ImageHeader;
 import org.asyndgan.imaging.file.Palette;
 import org.asyndgan.imaging.file.StoredImage;
 import org.asyndgan.imaging.image.RawImage;
+import org.asyndgan.imaging.volume.FileFormats;
 import org.asyndgan.imaging.volume.SizeLimits;
 
 /**
@@ -45,7 +46,7 @@ public final class LabelReader {
 
     static LabelReader of(List<Path> files, LabelMapping mapping) {
         Optional<Reference> longest = Optional.empty();
-        List<Path> labels = files.stream().filter(SiteFolder::isImage).toList();
+        List<Path> labels = files.stream().filter(FileFormats::isPicture).toList();
         boolean hasRgb = false;
         for (Path label : labels) {
             ImageHeader header = ImageDecoder.header(label);

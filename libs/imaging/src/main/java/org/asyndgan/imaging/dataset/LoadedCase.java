@@ -13,6 +13,7 @@ import org.asyndgan.imaging.file.StoredImage;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.image.RawImage;
 import org.asyndgan.imaging.image.Unlabelled;
+import org.asyndgan.imaging.volume.FileFormats;
 import org.asyndgan.imaging.volume.Plane;
 import org.asyndgan.imaging.volume.SizeLimits;
 
@@ -47,7 +48,7 @@ public record LoadedCase(
     }
 
     private static LoadedCase decode(SiteFolder site, CaseFiles file, LabelReader labels, Plane plane) {
-        boolean isLabelAPicture = SiteFolder.hasImageExtension(file.label());
+        boolean isLabelAPicture = FileFormats.hasPictureExtension(file.label());
         if (file.scan().isVolume()) {
             // A damaged radiograph passes for a volume, so its own error comes first.
             Scan scan = Scan.read(file.scan(), plane);

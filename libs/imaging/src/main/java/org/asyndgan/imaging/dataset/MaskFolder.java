@@ -18,6 +18,7 @@ import org.asyndgan.imaging.image.CaseMask;
 import org.asyndgan.imaging.image.FieldOfView;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.image.Resize;
+import org.asyndgan.imaging.volume.FileFormats;
 import org.asyndgan.imaging.volume.Listing;
 import org.asyndgan.imaging.volume.Slices;
 
@@ -46,7 +47,7 @@ public final class MaskFolder {
                 .filter(entry -> ScanFiles.baseName(entry).isPresent())
                 .toList();
         if (files.isEmpty()) {
-            throw misfit(folder, "contains no masks. Add label files as " + ScanFiles.FORMATS);
+            throw misfit(folder, "contains no masks. Add label files as " + FileFormats.names());
         }
         if (mapping.declaresPartialLabels()) {
             throw misfit(
@@ -87,7 +88,7 @@ public final class MaskFolder {
      * @throws org.asyndgan.base.CodedException ADG-207 for an unknown label value, ADG-716 if the geometry does not fit or labels would be lost
      */
     public Fitted read(Path file, ClassTable classes, DatasetSettings run) {
-        if (SiteFolder.isImage(file) == run.hasVolumes()) {
+        if (FileFormats.isPicture(file) == run.hasVolumes()) {
             String kind = run.hasVolumes() ? "volumes" : "pictures";
             throw misfit(file, "cannot be used, because the generator makes " + kind + ". Save the masks as " + kind);
         }

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.asyndgan.imaging.volume.FileFormats;
 import org.asyndgan.imaging.volume.VolumeFiles;
 
 /** A union-find forest of patients. A group is named after its first patient in alphabetical order. Not thread-safe. */
@@ -24,7 +25,7 @@ final class PatientGroups {
         }
         Map<String, List<CaseFiles>> byId = new HashMap<>();
         for (CaseFiles files : cases) {
-            if (!SiteFolder.hasImageExtension(files.image())) {
+            if (!FileFormats.hasPictureExtension(files.image())) {
                 VolumeFiles.patientId(files.image())
                         .ifPresent(id -> byId.computeIfAbsent(id, first -> new ArrayList<>())
                                 .add(files));

@@ -13,6 +13,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.PrivateNames;
+import org.asyndgan.imaging.volume.FileFormats;
 import org.asyndgan.imaging.volume.Listing;
 import org.asyndgan.imaging.volume.Radiograph;
 import org.asyndgan.imaging.volume.VolumeFiles;
@@ -28,8 +29,6 @@ import org.asyndgan.imaging.volume.VolumeFiles;
 public record ScanFiles(
         String name, SortedMap<Integer, Path> files, Map<Integer, String> channelNames, boolean isVolume) {
 
-    public static final String FORMATS = "PNG, TIFF, JPEG, BMP, GIF, " + VolumeFiles.FORMATS;
-
     private static final Pattern CHANNEL = Pattern.compile("(.+)_(000[0-9])");
 
     public ScanFiles {
@@ -43,13 +42,13 @@ public record ScanFiles(
     }
 
     private static boolean isPicture(Path entry) {
-        return SiteFolder.hasImageExtension(entry) || Radiograph.isOne(entry);
+        return FileFormats.hasPictureExtension(entry) || Radiograph.isOne(entry);
     }
 
     /** The name of a picture or volume without its extension; empty for anything else. */
     public static Optional<String> baseName(Path entry) {
         String name = Listing.name(entry);
-        if (SiteFolder.isImage(entry)) {
+        if (FileFormats.isPicture(entry)) {
             return Optional.of(name.substring(0, name.lastIndexOf('.')));
         }
         return name.startsWith(".") || !Files.exists(entry) ? Optional.empty() : VolumeFiles.baseName(entry);

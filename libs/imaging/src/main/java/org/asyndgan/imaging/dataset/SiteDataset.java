@@ -18,10 +18,8 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
-import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.LazyList;
-import org.asyndgan.base.Parallel;
 import org.asyndgan.base.Seed;
 import org.asyndgan.base.Sha256;
 import org.asyndgan.imaging.image.BodyCoverage;
@@ -36,7 +34,7 @@ import org.asyndgan.imaging.image.Unlabelled;
 /**
  * One site's real cases at the run's scale, not yet cropped. Every annotated slice of a volume is one image.
  *
- * <p>Images have 16 bits per value, and are on the heap or in a {@link CaseCache}.
+ * <p>Images have 16 bits per value, and are on the heap or in a {@link CaseCache}, as their {@link Preparation} chose.
  * Immutable and thread-safe. A sample depends only on its index and seed.
  */
 public final class SiteDataset {
@@ -48,7 +46,7 @@ public final class SiteDataset {
     private final Map<Split, List<WorkingCase>> cases = new EnumMap<>(Split.class);
     private final List<WorkingCase> train;
 
-    private SiteDataset(
+    SiteDataset(
             String site,
             DatasetSettings settings,
             Set<Integer> missingChannels,
@@ -60,62 +58,6 @@ public final class SiteDataset {
         this.missingChannels = Set.copyOf(missingChannels);
         EnumSet.allOf(Split.class).forEach(split -> cases.put(split, List.copyOf(of.apply(split))));
         this.train = cases.get(Split.TRAIN);
-    }
-
-    /**
-     * Reads every case of a site.
-     *
-     * @param classes the class table that all sites of the run share
-     * @throws org.asyndgan.base.CodedException ADG-205 to 207, 210 or 215 if a file is invalid
-     */
-    public static SiteDataset load(SiteFolder folder, ClassTable classes, DatasetSettings settings) {
-        LabelReader reading = LabelReader.of(folder);
-        return collect(
-                folder,
-                settings,
-                Parallel.map(
-                        "cases of " + folder.name() + " prepared",
-                        folder.cases(),
-                        Parallel.threads(),
-                        file -> PreparedCase.of(
-                                        LoadedCase.read(folder, file, reading, settings.plane()), classes, settings)
-                                .onHeap()));
-    }
-
-    /** Takes one prepared case for each case of the folder, in the same order. */
-    static SiteDataset collect(SiteFolder folder, DatasetSettings settings, List<PreparedCase> all) {
-        Map<Split, List<WorkingCase>> cases = new EnumMap<>(Split.class);
-        Map<Set<Integer>, Path> missing = new LinkedHashMap<>();
-        BodyCoverage coverage = BodyCoverage.NONE;
-        for (int i = 0; i < all.size(); i++) {
-            CaseFiles file = folder.cases().get(i);
-            PreparedCase prepared = all.get(i);
-            if (file.split() == Split.TRAIN) {
-                missing.putIfAbsent(prepared.missingChannels(), file.image());
-                coverage = coverage.plus(prepared.coverage());
-            }
-            cases.computeIfAbsent(file.split(), split -> new ArrayList<>())
-                    .addAll(WorkingCase.annotated(prepared.slices()));
-        }
-        if (cases.containsKey(Split.TRAIN) && cases.get(Split.TRAIN).isEmpty()) {
-            throw new DatasetException(
-                    ErrorCode.LABELS_UNUSABLE,
-                    "All pixels of the training cases of site " + folder.name()
-                            + " are ignored. Check --label-map and the label ignore in dataset.json.");
-        }
-        if (missing.size() > 1) {
-            throw new DatasetException(
-                    ErrorCode.CHANNEL_MISMATCH,
-                    "The cases of " + missing.values() + " have different channels; a constant one counts as missing."
-                            + " A site may lack a channel, but"
-                            + " then in all its training cases: add the missing files, or make these cases two sites.");
-        }
-        return new SiteDataset(
-                folder.name(),
-                settings,
-                missing.keySet().stream().findFirst().orElse(Set.of()),
-                coverage,
-                split -> cases.getOrDefault(split, List.of()));
     }
 
     /**
@@ -151,16 +93,6 @@ public final class SiteDataset {
     /** Adds an empty body class to images that were loaded without that class. Cheaper than {@link #withoutBody}. */
     public SiteDataset withEmptyBody() {
         return relabelled(BodyMask::withheld);
-    }
-
-    /** Returns a data set that trains on this one's test cases, so that an attack can prepare them like the members. */
-    public SiteDataset ofTestCases() {
-        return new SiteDataset(
-                site,
-                settings,
-                missingChannels,
-                bodyCoverage,
-                split -> split == Split.TRAIN ? cases.get(Split.TEST) : List.of());
     }
 
     private SiteDataset relabelled(UnaryOperator<LabelMap> change) {

@@ -1,6 +1,5 @@
 package org.asyndgan.imaging.dataset;
 
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -19,18 +18,22 @@ import org.asyndgan.imaging.volume.Listing;
  * <p>A {@code manifest.csv} in the folder or its parent selects the images and defines the split. Otherwise nnU-Net's
  * test folders or {@link HeldOut} define it.
  *
+ * @param path the folder that holds the images and labels
  * @param name the site name, {@linkplain SiteName#of derived} from that of the folder
  * @param cases the cases, sorted by base name
  * @param description the names of channels, classes and regions, from {@code dataset.json} or the label files
  */
 public record SiteFolder(
-        String name, List<CaseFiles> cases, LabelMapping labelMapping, DatasetJson description, SkippedFiles skipped) {
+        Path path,
+        String name,
+        List<CaseFiles> cases,
+        LabelMapping labelMapping,
+        DatasetJson description,
+        SkippedFiles skipped) {
 
     /** A site without a name or any case. */
     public static final SiteFolder EMPTY = new SiteFolder(
-            "", List.of(), LabelMapping.NONE, DatasetJson.NONE, new SkippedFiles.Count().total(List.of()));
-
-    private static final Set<String> EXTENSIONS = Set.of("png", "tif", "tiff", "jpg", "jpeg", "bmp", "gif");
+            Path.of(""), "", List.of(), LabelMapping.NONE, DatasetJson.NONE, new SkippedFiles.Count().total(List.of()));
 
     public SiteFolder {
         cases = List.copyOf(cases);
@@ -72,7 +75,7 @@ public record SiteFolder(
     }
 
     public SiteFolder with(LabelMapping mapping) {
-        return new SiteFolder(name, cases, mapping.of(name), description, skipped);
+        return new SiteFolder(path, name, cases, mapping.of(name), description, skipped);
     }
 
     /** Returns the site with its {@link Structures} numbered as in a run. Call it after {@link #with(LabelMapping)}. */
@@ -94,22 +97,11 @@ public record SiteFolder(
     }
 
     public SiteFolder withCases(List<CaseFiles> others) {
-        return new SiteFolder(name, others, labelMapping, description, skipped);
+        return new SiteFolder(path, name, others, labelMapping, description, skipped);
     }
 
     public SiteFolder named(String other) {
-        return new SiteFolder(other, cases, labelMapping, description, skipped);
-    }
-
-    /** Whether the path is a visible regular file with an image extension. */
-    public static boolean isImage(Path file) {
-        return hasImageExtension(file) && !file.getFileName().toString().startsWith(".") && Files.isRegularFile(file);
-    }
-
-    static boolean hasImageExtension(Path file) {
-        String name = file.getFileName().toString();
-        int dot = name.lastIndexOf('.');
-        return dot > 0 && EXTENSIONS.contains(name.substring(dot + 1).toLowerCase(Locale.ROOT));
+        return new SiteFolder(path, other, cases, labelMapping, description, skipped);
     }
 
     /** Returns the site with only the cases of these splits. */

@@ -16,6 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.asyndgan.base.ErrorCode;
+import org.asyndgan.imaging.volume.FileFormats;
 import org.asyndgan.imaging.volume.Listing;
 import org.asyndgan.imaging.volume.VolumeFiles;
 
@@ -75,7 +76,7 @@ final class SiteScanner {
                     "Folder " + sub("images") + " contains no image"
                             + unsupported(path -> path.startsWith(sub("images")) && !Listing.isHidden(path))
                                     .map(SiteScanner::howToConvert)
-                                    .orElse(". The supported formats are " + ScanFiles.FORMATS + "."));
+                                    .orElse(". The supported formats are " + FileFormats.names() + "."));
         }
         List<CaseFiles> found = NearDuplicates.grouped(PatientGroups.byDicomId(
                 manifest.isPresent() ? PatientGroups.byName(real(listed(called, manifest.get()))) : real(paired())));
@@ -91,6 +92,7 @@ final class SiteScanner {
                         : files.with(tested.contains(files.group()) ? Split.TEST : Split.TRAIN))
                 .toList();
         return new SiteFolder(
+                folder,
                 NnUnet.site(folder, called),
                 cases,
                 LabelMapping.NONE,
@@ -164,7 +166,7 @@ final class SiteScanner {
     /** Completes a message about a missing file, in whose place there is an unsupported entry. */
     private static String howToConvert(Path entry) {
         String only = " in a supported format, only " + entry.getFileName();
-        if (Files.isDirectory(entry) && Listing.all(entry).stream().anyMatch(SiteFolder::isImage)) {
+        if (Files.isDirectory(entry) && Listing.all(entry).stream().anyMatch(FileFormats::isPicture)) {
             return only + ", a folder of pictures. Stack slices into one volume, " + entry.getFileName()
                     + ".nii.gz, as docs/troubleshooting.md shows under ADG-204, and check it with inspect --sheet."
                     + " Otherwise use one picture per case, without subfolders.";
@@ -177,7 +179,7 @@ final class SiteScanner {
                             .toList()) + ". Keep only the labelled one, or move several channels up as "
                     + entry.getFileName() + "_0000 and so on.";
         }
-        return only + ". Convert it to " + ScanFiles.FORMATS + ".";
+        return only + ". Convert it to " + FileFormats.names() + ".";
     }
 
     /** The series in the subfolders of a folder that has no scan of its own. */

@@ -149,6 +149,7 @@ public final class Structures {
             return site;
         }
         return new SiteFolder(
+                site.path(),
                 site.name(),
                 site.cases(),
                 site.labelMapping(),

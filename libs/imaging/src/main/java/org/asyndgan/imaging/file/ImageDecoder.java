@@ -1,7 +1,5 @@
 package org.asyndgan.imaging.file;
 
-import com.twelvemonkeys.imageio.plugins.tiff.BigTIFFImageReaderSpi;
-import com.twelvemonkeys.imageio.plugins.tiff.TIFFImageReaderSpi;
 import java.awt.color.ColorSpace;
 import java.awt.image.BufferedImage;
 import java.awt.image.ColorModel;
@@ -31,18 +29,19 @@ import org.asyndgan.base.CodedException;
 import org.asyndgan.base.FileErrors;
 import org.asyndgan.imaging.image.Dihedral;
 import org.asyndgan.imaging.image.RawImage;
+import org.asyndgan.imaging.volume.FileFormats;
 import org.asyndgan.imaging.volume.Radiograph;
 import org.asyndgan.imaging.volume.SizeLimits;
 
 /**
- * Decodes PNG, JPEG, TIFF, BMP and GIF files, and DICOM {@linkplain Radiograph radiographs}.
+ * Decodes the pictures of the {@link FileFormats}, and DICOM {@linkplain Radiograph radiographs}.
  *
  * <p>Decoder warnings, such as those for a truncated file, are treated as errors.
  */
 public final class ImageDecoder {
 
     private static final String SAVE_AGAIN = "Save it again as PNG, TIFF or JPEG with 8 or 16 bits per sample.";
-    private static final String OTHER_FORMAT = "it is not a PNG, TIFF, JPEG, BMP or GIF";
+    private static final String OTHER_FORMAT = "it is not a " + FileFormats.pictureNames();
     private static final String COPY_AGAIN = "Copy it again from its source.";
     private static final String LFS = "version https://git-lfs";
     private static final String BROKEN = "its content is damaged or unsupported";
@@ -169,18 +168,18 @@ public final class ImageDecoder {
     }
 
     private static ImageReader reader(ImageInputStream stream) throws IOException {
-        for (ImageReaderSpi tiff : List.of(new TIFFImageReaderSpi(), new BigTIFFImageReaderSpi())) {
-            if (tiff.canDecodeInput(stream)) {
-                return tiff.createReaderInstance();
+        for (ImageReaderSpi plugin : FileFormats.picturePlugins()) {
+            if (plugin.canDecodeInput(stream)) {
+                return plugin.createReaderInstance();
             }
         }
         Iterator<ImageReader> readers = ImageIO.getImageReaders(stream);
         while (readers.hasNext()) {
             ImageReader reader = readers.next();
-            String format = reader.getOriginatingProvider().getFormatNames()[0].toLowerCase(Locale.ROOT);
+            String format = reader.getOriginatingProvider().getFormatNames()[0];
             // Other readers on the class path may decode a JPEG to different values.
             boolean isOfJdk = reader.getClass().getName().startsWith("com.sun.imageio.");
-            if (isOfJdk && format.matches("png|jpe?g|bmp|gif")) {
+            if (isOfJdk && FileFormats.isDecodedByJdk(format)) {
                 return reader;
             }
             reader.dispose();

@@ -6,6 +6,7 @@ import java.security.MessageDigest;
 import java.util.List;
 import java.util.Map;
 import org.asyndgan.base.Sha256;
+import org.asyndgan.imaging.dataset.CaseSurvey;
 import org.asyndgan.imaging.dataset.DatasetSettings;
 import org.asyndgan.imaging.dataset.LabelCoverage;
 import org.asyndgan.imaging.dataset.LabelSurvey;
@@ -25,6 +26,10 @@ public record CaseFacts(
         Labels label,
         Map<Integer, ClassSums> classes,
         List<String> remarks) {
+
+    /** Only stores the facts in a cache, for a later preparation that needs them. */
+    public static final CaseSurvey<CaseFacts> FOR_LATER =
+            new CaseSurvey<>(CaseFacts.class, CaseFacts::of, (_, _) -> {});
 
     public static CaseFacts of(LoadedCase loaded) {
         Scan scan = loaded.scan();

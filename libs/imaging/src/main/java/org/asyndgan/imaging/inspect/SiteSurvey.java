@@ -13,6 +13,7 @@ import java.util.stream.Collectors;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.PatientMinimum;
 import org.asyndgan.imaging.dataset.CaseFiles;
+import org.asyndgan.imaging.dataset.ClassTable;
 import org.asyndgan.imaging.dataset.DatasetException;
 import org.asyndgan.imaging.dataset.LabelMapping;
 import org.asyndgan.imaging.dataset.LabelReader;
@@ -24,7 +25,7 @@ import org.asyndgan.imaging.dataset.WarningCode;
 import org.asyndgan.imaging.image.LabelMap;
 
 /** Accumulates the statistics and warnings of one site, case by case. */
-final class SiteSurvey {
+public final class SiteSurvey {
 
     private static final int MAX_REMARKS = 5;
     private static final double MOSTLY_MARKED = 0.9;
@@ -60,6 +61,11 @@ final class SiteSurvey {
     private int whiteZero;
     private int contentHash;
 
+    /** Surveys a site that is compared with no other. */
+    public SiteSurvey(SiteFolder folder, LabelReader reading) {
+        this(folder, reading, new DuplicateImages());
+    }
+
     SiteSurvey(SiteFolder folder, LabelReader reading, DuplicateImages duplicates) {
         this.duplicates = duplicates;
         this.folder = folder;
@@ -74,7 +80,7 @@ final class SiteSurvey {
     }
 
     /** Adds a case; fails with ADG-214 if the site's labels have too many distinct values. */
-    void add(CaseFiles file, CaseFacts facts) {
+    public void add(CaseFiles file, CaseFacts facts) {
         CaseFacts.Pixels image = facts.image();
         CaseFacts.Labels label = facts.label();
         unused.add(file, facts);
@@ -120,6 +126,15 @@ final class SiteSurvey {
                             + " example with --label-map 1-90=1,91-65535=0; if the labels were JPEG-compressed or"
                             + " resized, export them again with one value per class.");
         }
+    }
+
+    /** Returns the summary of this site alone, under the classes of a run. Fails as {@link #site} does. */
+    public DatasetSummary summary(ClassTable classes) {
+        DatasetSummary.Site site = site();
+        List<Warning> warnings = new ArrayList<>(site.warnings());
+        warnings.addAll(duplicates.warnings());
+        var profile = new DataProfile(Map.of(site.name(), site.profile()));
+        return new DatasetSummary(List.of(site), classes, profile, warnings, duplicates.notes());
     }
 
     /** Returns the statistics; fails with ADG-214 if blurred labels have too many distinct values. */

@@ -30,6 +30,11 @@ final class DicomSeries {
     /** A folder with one series, a single slice in a .dcm file, or a radiograph, which an export may have left without an extension. */
     static final VolumeFormat FORMAT = new VolumeFormat() {
         @Override
+        public String name() {
+            return "a folder with a DICOM series";
+        }
+
+        @Override
         public Optional<String> baseName(Path entry) {
             Optional<String> name =
                     Files.isDirectory(entry) ? Optional.of(Listing.name(entry)) : VolumeFormat.without("\\.dcm", entry);

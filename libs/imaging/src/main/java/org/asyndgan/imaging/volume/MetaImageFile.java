@@ -13,6 +13,11 @@ final class MetaImageFile implements VolumeFormat {
     private static final String LAST_LINE = "ElementDataFile\\s*=.*";
 
     @Override
+    public String name() {
+        return "MetaImage";
+    }
+
+    @Override
     public Optional<String> baseName(Path entry) {
         return VolumeFormat.without("\\.mh[ad]", entry);
     }

@@ -25,6 +25,11 @@ final class NiftiFile implements VolumeFormat {
     private static final int GZIP_2 = 0x8b;
 
     @Override
+    public String name() {
+        return "NIfTI";
+    }
+
+    @Override
     public Optional<String> baseName(Path entry) {
         return VolumeFormat.without("\\.nii(\\.gz)?", entry);
     }

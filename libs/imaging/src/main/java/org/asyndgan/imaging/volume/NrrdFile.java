@@ -22,6 +22,11 @@ final class NrrdFile implements VolumeFormat {
     private static final Pattern DIRECTION = Pattern.compile("none|\\([^)]*\\)");
 
     @Override
+    public String name() {
+        return "NRRD";
+    }
+
+    @Override
     public Optional<String> baseName(Path entry) {
         return VolumeFormat.without("(\\.seg)?\\.(nrrd|nhdr)", entry);
     }
@@ -32,7 +37,8 @@ final class NrrdFile implements VolumeFormat {
     }
 
     /** Returns the named segments of a 3D Slicer segmentation, and none for other files. */
-    static List<Segment> segments(Path file) throws IOException {
+    @Override
+    public List<Segment> segments(Path file) throws IOException {
         List<Segment> segments = new ArrayList<>();
         if (VolumeFormat.without("\\.seg\\.(nrrd|nhdr)", file).isPresent()) {
             TextHeader header = new TextHeader(file, LAST_LINE);

@@ -17,14 +17,8 @@ import org.asyndgan.base.CodedException;
 import org.asyndgan.base.FileErrors;
 import org.asyndgan.imaging.volume.VolumeFormat.Use;
 
-/** Recognises the files and folders that hold volumes. */
+/** Recognises and reads the files and folders that hold volumes, in any of the {@link FileFormats}. */
 public final class VolumeFiles {
-
-    /** The supported formats, for messages. */
-    public static final String FORMATS = "NIfTI, NRRD, MetaImage or a folder with a DICOM series";
-
-    private static final List<VolumeFormat> READERS =
-            List.of(new NiftiFile(), new NrrdFile(), new MetaImageFile(), DicomSeries.FORMAT);
 
     private static final int MAX_EXPORT_DEPTH = 6;
 
@@ -32,11 +26,9 @@ public final class VolumeFiles {
 
     /**
      * Returns the NFC name of a volume without its extension; empty if the entry is not a volume.
-     *
-     * <p>Volumes are .nii, .nii.gz, .nrrd, .nhdr, .seg.nrrd, .mha, .mhd and .dcm files, and folders with DICOM files.
      */
     public static Optional<String> baseName(Path entry) {
-        return READERS.stream()
+        return FileFormats.VOLUMES.stream()
                 .flatMap(format -> format.baseName(entry).stream())
                 .findFirst();
     }
@@ -77,7 +69,7 @@ public final class VolumeFiles {
 
     /** Returns the file with the voxels if the entry is a detached header, such as an .mhd or .nhdr file. */
     public static Optional<Path> dataFile(Path entry) throws IOException {
-        for (VolumeFormat format : READERS) {
+        for (VolumeFormat format : FileFormats.VOLUMES) {
             Optional<String> name = format.baseName(entry).isPresent() ? format.dataFile(entry) : Optional.empty();
             if (name.isPresent()) {
                 return Optional.of(TextHeader.beside(entry, name.get()));
@@ -97,7 +89,13 @@ public final class VolumeFiles {
 
     static List<Segment> segments(Path label) {
         try {
-            return Files.isDirectory(label) ? SegmentFolder.segments(label) : NrrdFile.segments(label);
+            for (VolumeFormat format : FileFormats.VOLUMES) {
+                List<Segment> segments = format.segments(label);
+                if (!segments.isEmpty()) {
+                    return segments;
+                }
+            }
+            return SegmentFolder.segments(label);
         } catch (IOException e) {
             throw unreadable(label, e);
         }
@@ -135,10 +133,10 @@ public final class VolumeFiles {
 
     /** Reads one volume per channel; fails with ADG-206 or ADG-636. */
     static List<Volume> read(Path entry, Use use) {
-        VolumeFormat reader = READERS.stream()
+        VolumeFormat reader = FileFormats.VOLUMES.stream()
                 .filter(format -> format.baseName(entry).isPresent())
                 .findFirst()
-                .orElseThrow(() -> VolumeFormat.invalid(entry, "it is not " + FORMATS));
+                .orElseThrow(() -> VolumeFormat.invalid(entry, "it is not " + FileFormats.volumeNames()));
         try {
             return reader.read(entry, use);
         } catch (IOException e) {

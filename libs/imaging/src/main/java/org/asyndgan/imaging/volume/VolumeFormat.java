@@ -9,9 +9,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
+import org.asyndgan.imaging.volume.VolumeFiles.Segment;
 
-/** A reader for one file format. {@link VolumeFiles} lists the formats. */
+/** A reader for one file format. {@link FileFormats} lists the formats. */
 interface VolumeFormat {
+
+    /** What messages call the format, in a list of alternatives. */
+    String name();
 
     /** Returns the NFC name of a file or folder without its extension; empty if it has another format. */
     Optional<String> baseName(Path entry);
@@ -26,6 +30,11 @@ interface VolumeFormat {
     /** Returns the name of the file with the voxels, if the entry is a detached header. */
     default Optional<String> dataFile(Path entry) throws IOException {
         return Optional.empty();
+    }
+
+    /** Returns the named structures of a label, and none if it has another format. Reads no voxels. */
+    default List<Segment> segments(Path label) throws IOException {
+        return List.of();
     }
 
     /** Returns the name of a file without an extension, which is a case-insensitive regular expression. */

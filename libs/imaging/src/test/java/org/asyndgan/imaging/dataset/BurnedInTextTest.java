@@ -199,7 +199,8 @@ class BurnedInTextTest {
                 true,
                 IntensityMapping.PIECEWISE_LINEAR,
                 Resampling.LINEAR);
-        SiteDataset data = SiteDataset.load(SiteFolder.open(site), new ClassTable(List.of(0, 1)), settings);
+        SiteDataset data = Preparation.of(SiteFolder.open(site), new ClassTable(List.of(0, 1)), settings)
+                .onHeap();
         coverage = data.bodyCoverage();
         return IntStream.range(0, data.trainSize())
                 .mapToObj(i -> data.sample(i, 0).labels())

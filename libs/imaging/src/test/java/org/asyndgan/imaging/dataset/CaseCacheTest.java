@@ -2,6 +2,7 @@ package org.asyndgan.imaging.dataset;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.fail;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -10,6 +11,7 @@ import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -18,7 +20,7 @@ import java.util.stream.Stream;
 import org.asyndgan.imaging.image.Crop;
 import org.asyndgan.imaging.inspect.CaseFacts;
 import org.asyndgan.imaging.inspect.DatasetSummary;
-import org.asyndgan.imaging.inspect.InspectedSite;
+import org.asyndgan.imaging.inspect.SiteSurvey;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -60,7 +62,7 @@ class CaseCacheTest {
 
     @Test
     void givesTheSameSamplesAfterARestartWithoutDecodingAFile() {
-        SiteDataset expected = SiteDataset.load(site(), CLASSES, SETTINGS);
+        SiteDataset expected = Preparation.of(site(), CLASSES, SETTINGS).onHeap();
         load(site(), SETTINGS);
         restart();
 
@@ -76,7 +78,7 @@ class CaseCacheTest {
 
     @Test
     void anotherCacheUsesTheSharedEntriesAlsoAfterTheFirstIsDiscarded() {
-        SiteDataset expected = SiteDataset.load(site(), CLASSES, SETTINGS);
+        SiteDataset expected = Preparation.of(site(), CLASSES, SETTINGS).onHeap();
         load(site(), SETTINGS);
         var other = new CaseCache(folder.resolve("other"), 0, LATER);
 
@@ -92,16 +94,29 @@ class CaseCacheTest {
     void givesTheSameInspectionAsTheFiles() {
         DatasetSummary expected = DatasetSummary.of(new DatasetFolder(folder, List.of(site())));
 
-        InspectedSite cached =
-                InspectedSite.load(folder, site(), CLASSES, SETTINGS, cache, new InspectedSite.Listener() {
-                    @Override
-                    public void preparing(Scan scan) {}
+        Preparation preparation = Preparation.of(site(), CLASSES, SETTINGS);
+        preparation.cachedIn(cache, CaseFacts.FOR_LATER);
+        var survey = new SiteSurvey(site(), preparation.labels());
 
-                    @Override
-                    public void loaded(CaseFiles file, CaseFacts.Grid grid) {}
-                });
+        preparation.cachedIn(cache, new CaseSurvey<>(CaseFacts.class, _ -> fail("decoded again"), survey::add));
 
-        assertThat(cached.summary().sites()).usingRecursiveComparison().isEqualTo(expected.sites());
+        assertThat(survey.summary(CLASSES).sites()).usingRecursiveComparison().isEqualTo(expected.sites());
+    }
+
+    @Test
+    void measuresAgainWhatWasCachedForAnotherSurvey() {
+        Preparation preparation = Preparation.of(site(), CLASSES, SETTINGS);
+        preparation.cachedIn(cache, CaseSurvey.NONE);
+        List<Integer> widths = new ArrayList<>();
+
+        preparation.cachedIn(
+                cache,
+                new CaseSurvey<>(
+                        CaseFacts.class,
+                        CaseFacts::of,
+                        (_, facts) -> widths.add(facts.grid().width())));
+
+        assertThat(widths).containsExactly(24, 24, 24, 24, 24);
     }
 
     @Test
@@ -237,9 +252,9 @@ class CaseCacheTest {
 
     private SiteDataset load(SiteFolder site, DatasetSettings settings) {
         decoded.clear();
-        var survey = new CaseCache.Survey<>(
+        var survey = new CaseSurvey<>(
                 String.class, this::nameOf, (file, name) -> assertThat(name).isEqualTo(file.name()));
-        return cache.load(site, LabelReader.of(site), CLASSES, settings, survey);
+        return Preparation.of(site, CLASSES, settings).cachedIn(cache, survey);
     }
 
     private String nameOf(LoadedCase loaded) {

@@ -42,7 +42,8 @@ class NearDuplicatesTest {
                         .containsOnly(frames.get(0).split()));
         int trainingPatients = opened.cases(Split.TRAIN).size() / 20;
         assertThat(summary.sites().get(0).profile().patients()).isEqualTo(trainingPatients);
-        SiteDataset loaded = SiteDataset.load(opened, summary.classes(), DatasetSettings.resized(SIDE, Modality.GREY));
+        SiteDataset loaded = Preparation.of(opened, summary.classes(), DatasetSettings.resized(SIDE, Modality.GREY))
+                .onHeap();
         assertThat(loaded.imagesByPatient()).hasSize(trainingPatients);
         assertThat(loaded.patients()).as("a guess is not a patient id").isEmpty();
         assertThat(FileList.of(site, new CaseCache(site.resolve("cache")), HeldOut.FIFTH)

@@ -35,10 +35,11 @@ public class SamplesTest {
     @Test
     void loadThroughTheSharedManifestFromASitesOwnFolder() {
         SiteFolder folder = SiteFolder.open(SAMPLES.resolve("fluorescence-b"));
-        SiteDataset site = SiteDataset.load(
-                folder,
-                new ClassTable(List.of(0, 255)),
-                DatasetSettings.of(64, Fit.CROP, 128, List.of(Modality.parse("grey")), 0, Plane.NONE));
+        SiteDataset site = Preparation.of(
+                        folder,
+                        new ClassTable(List.of(0, 255)),
+                        DatasetSettings.of(64, Fit.CROP, 128, List.of(Modality.parse("grey")), 0, Plane.NONE))
+                .onHeap();
 
         assertThat(site.trainSize()).isEqualTo(28);
         // The 10 test images of 128 x 128 pixels take 2 x 2 windows each.

@@ -245,7 +245,7 @@ class SiteDatasetTest {
     }
 
     private SiteDataset load(DatasetSettings settings) {
-        return SiteDataset.load(SiteFolder.open(root), TABLE, settings);
+        return Preparation.of(SiteFolder.open(root), TABLE, settings).onHeap();
     }
 
     @Test

@@ -307,7 +307,8 @@ class VolumeSiteTest {
         TestImages.text(
                 site.resolve("manifest.csv"), "file,split", "ill.nii,train", "healthy.nii,train", "tested.nii,test");
 
-        SiteDataset data = SiteDataset.load(SiteFolder.open(site), CLASSES, settings(1, "T1"));
+        SiteDataset data = Preparation.of(SiteFolder.open(site), CLASSES, settings(1, "T1"))
+                .onHeap();
 
         assertThat(data.patients()).containsExactly("healthy", "healthy", "healthy", "ill", "ill", "ill");
         assertThat(data.testSamples())
@@ -612,10 +613,7 @@ class VolumeSiteTest {
         SiteFolder folder = SiteFolder.open(site);
         List<CaseFiles> cases =
                 folder.cases().stream().map(files -> files.with(Split.TRAIN)).toList();
-        return SiteDataset.load(
-                new SiteFolder(folder.name(), cases, LabelMapping.NONE, folder.description(), folder.skipped()),
-                CLASSES,
-                settings);
+        return Preparation.of(folder.withCases(cases), CLASSES, settings).onHeap();
     }
 
     private int[] labelValues(String name) {

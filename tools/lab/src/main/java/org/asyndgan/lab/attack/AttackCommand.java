@@ -20,6 +20,7 @@ import org.asyndgan.cli.progress.Screen;
 import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
 import org.asyndgan.discriminator.algorithm.secret.SimulatedSecret;
 import org.asyndgan.imaging.dataset.DatasetFolder;
+import org.asyndgan.imaging.dataset.Preparation;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.inspect.DatasetSummary;
@@ -222,7 +223,7 @@ public final class AttackCommand implements Callable<Integer> {
         }
 
         SiteDataset images(SiteFolder site) {
-            return SiteDataset.load(site, run.classTable(), run.dataset());
+            return Preparation.of(site, run.classTable(), run.dataset()).onHeap();
         }
 
         SharedMasks masks(SiteFolder site) {

@@ -28,6 +28,7 @@ import org.asyndgan.discriminator.algorithm.denoiser.TrainedDenoiser;
 import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
 import org.asyndgan.discriminator.algorithm.secret.SimulatedSecret;
 import org.asyndgan.imaging.dataset.PngFile;
+import org.asyndgan.imaging.dataset.Preparation;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.TrainingSample;
@@ -127,8 +128,8 @@ final class DenoiserTrial {
         Path folder = Files.createTempDirectory("site");
         try {
             write(folder, firstPatient);
-            var images =
-                    SiteDataset.load(SiteFolder.open(folder).named(source.site()), run.classTable(), run.dataset());
+            var images = Preparation.of(SiteFolder.open(folder).named(source.site()), run.classTable(), run.dataset())
+                    .onHeap();
             byte[] secret = SimulatedSecret.of(run.seed(), new SiteId(source.site()));
             return LocalSite.denoiserPlan(run, SharedMasks.of(run, images, secret), secret)
                     .with(new DenoiserGuard(PatientMinimum.COUNT, weakness != Weakness.NO_GUARD));

@@ -21,8 +21,10 @@ import org.asyndgan.discriminator.worker.SiteSecret;
 import org.asyndgan.generator.algorithm.folding.GeneratorSnapshot;
 import org.asyndgan.generator.algorithm.image.CaseRenderer;
 import org.asyndgan.generator.algorithm.image.Style;
+import org.asyndgan.imaging.dataset.CaseFiles;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.SiteFolder;
+import org.asyndgan.imaging.dataset.Split;
 import org.asyndgan.networks.RunNetworks;
 import org.asyndgan.nn.network.Network;
 import org.asyndgan.protocol.RunSettings;
@@ -51,7 +53,7 @@ record FinishedRun(RunFolder folder, LocalData data, Screen screen) {
             screen.note("Not attacked: the site has no denoiser that it may answer from.");
             return List.of();
         }
-        var attacks = DenoiserAttacks.of(plan, trained.get(), masks(images.ofTestCases()));
+        var attacks = DenoiserAttacks.of(plan, trained.get(), masks(testCases(site)));
         return List.of(Attack.table(attacks.membership()), DenoiserReconstruction.table(attacks.reconstructions()));
     }
 
@@ -79,6 +81,14 @@ record FinishedRun(RunFolder folder, LocalData data, Screen screen) {
             return List.of(Reconstruction.table(new ReconstructionAttacks(audited, generator, style, count)
                     .run(other -> data.loadAsShared(folder, site, other), screen::note)));
         }
+    }
+
+    /** Prepares the site's test cases like its members. The other cases stay, because all decide how labels are read. */
+    private SiteDataset testCases(SiteFolder site) {
+        List<CaseFiles> swapped = site.cases().stream()
+                .map(files -> files.with(files.split() == Split.TEST ? Split.TRAIN : Split.TEST))
+                .toList();
+        return data.loadAsShared(folder, site.withCases(swapped), folder.run());
     }
 
     private boolean hasEnough(SiteDataset images) {

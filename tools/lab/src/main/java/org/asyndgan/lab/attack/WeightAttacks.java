@@ -10,6 +10,7 @@ import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.LazyList;
 import org.asyndgan.base.Seed;
 import org.asyndgan.cli.attack.Attack;
+import org.asyndgan.imaging.dataset.Preparation;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.TrainingSample;
@@ -50,7 +51,8 @@ final class WeightAttacks {
     /** Prepares attacks on groups of a site's first training patients. */
     static WeightAttacks of(RunSettings planned, SiteFolder site) {
         RunSettings run = planned.with(Map.of("image.body", false, "image.views", 1));
-        SiteDataset dataset = SiteDataset.load(site, run.classTable(), run.dataset());
+        SiteDataset dataset =
+                Preparation.of(site, run.classTable(), run.dataset()).onHeap();
         List<TrainingSample> samples = SegmentationData.windows(run, dataset);
         List<List<Integer>> all = List.copyOf(dataset.imagesByPatient());
         int patients = Math.min(MAX_PATIENTS_PER_GROUP, all.size() / GROUPS);

@@ -3,7 +3,9 @@ package org.asyndgan.lab.experiment;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
@@ -39,6 +41,7 @@ import org.asyndgan.networks.RunNetworks;
 import org.asyndgan.nn.diffusion.Diffusion;
 import org.asyndgan.protocol.MaskUse;
 import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.protocol.SharedMask;
 import org.asyndgan.protocol.SiteId;
 import org.asyndgan.segmentation.algorithm.SampleFile;
 import org.asyndgan.unet.SegmentationData;
@@ -166,9 +169,25 @@ record StageImages(RunFolder folder, LocalData data, GeneratorFile generator, Ru
         }));
     }
 
+    /** Makes the masks of a synthetic data set from those that the sites share, which can take minutes. */
+    private DatasetPlan datasetPlan(RunSettings planned) {
+        Map<SiteId, List<SharedMask>> shared = new TreeMap<>();
+        for (SiteFolder site : data.sites()) {
+            var id = new SiteId(site.name());
+            if (sites.contains(id)) {
+                SiteDataset images = data.loadAsShared(folder, site, planned);
+                shared.put(
+                        id,
+                        LocalData.sharedMasks(folder, images, SiteSecret.read(folder.state(), id))
+                                .all());
+            }
+        }
+        return DatasetPlan.of(planned, shared);
+    }
+
     private List<Case> rendered(RunSettings planned, Function<Stages, List<TrainingSample>> stage) {
         List<Case> cases = new ArrayList<>();
-        List<DatasetPlan.Case> plan = data.datasetPlan(folder, planned, sites).cases();
+        List<DatasetPlan.Case> plan = datasetPlan(planned).cases();
         List<Order> orders = new LazyList<>(plan.size(), number -> {
             DatasetPlan.Case one = plan.get(number);
             return new Order(one.mask(), generator.style(one.style().slug()), SyntheticDataset.noise(run, number));

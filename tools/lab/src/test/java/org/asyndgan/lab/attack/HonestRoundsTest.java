@@ -12,7 +12,7 @@ import org.asyndgan.cli.plan.Preset;
 import org.asyndgan.cli.plan.RunPlanner;
 import org.asyndgan.discriminator.algorithm.round.RoundData;
 import org.asyndgan.imaging.dataset.DatasetFolder;
-import org.asyndgan.imaging.dataset.SiteDataset;
+import org.asyndgan.imaging.dataset.Preparation;
 import org.asyndgan.imaging.inspect.DatasetSummary;
 import org.asyndgan.lab.attack.HostileRounds.Attack;
 import org.asyndgan.lab.attack.HostileRounds.Outcome;
@@ -34,7 +34,11 @@ class HonestRoundsTest {
         List<Site> sites = nuclei.sites().stream()
                 .map(site -> new Site(
                         new SiteId(site.name()),
-                        RoundData.of(run, site, SiteDataset.load(site, run.classTable(), run.dataset())),
+                        RoundData.of(
+                                run,
+                                site,
+                                Preparation.of(site, run.classTable(), run.dataset())
+                                        .onHeap()),
                         Optional.empty()))
                 .toList();
         List<String> warnings = new ArrayList<>();

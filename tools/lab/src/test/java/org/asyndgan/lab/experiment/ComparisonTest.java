@@ -22,6 +22,7 @@ import org.asyndgan.discriminator.algorithm.LocalSite;
 import org.asyndgan.generator.algorithm.folding.CentralGenerator;
 import org.asyndgan.generator.algorithm.folding.GeneratorObserver;
 import org.asyndgan.imaging.dataset.DatasetFolder;
+import org.asyndgan.imaging.dataset.Preparation;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.TrainingSample;
@@ -84,7 +85,8 @@ class ComparisonTest {
     @Test
     void anAsyncRunLosesNoBatch() {
         run = run.with(Map.of("mode", "ASYNC", "steps", 40, "generator.realMasks", true));
-        SiteDataset east = SiteDataset.load(data().sites().get(0), run.classTable(), run.dataset());
+        SiteDataset east = Preparation.of(data().sites().get(0), run.classTable(), run.dataset())
+                .onHeap();
 
         List<FoldRecord> journal = new ArrayList<>();
         GeneratorObserver recorder = new GeneratorObserver() {
@@ -249,7 +251,8 @@ class ComparisonTest {
     private List<UNetScore> run(String out, String... sets) {
         Comparison comparison = comparison(out);
         // Real images stand in for a generator's.
-        SiteDataset last = SiteDataset.load(data().trainingSites().getLast(), run.classTable(), run.dataset());
+        SiteDataset last = Preparation.of(data().trainingSites().getLast(), run.classTable(), run.dataset())
+                .onHeap();
         List<TrainingSample> synthetic = LazyList.concat(Collections.nCopies(8, SegmentationData.windows(run, last)));
         return allSets().stream()
                 .filter(set -> sets.length == 0 || List.of(sets).contains(set.name()))
@@ -269,7 +272,7 @@ class ComparisonTest {
                 run,
                 data(),
                 DatasetSummary.of(data()),
-                site -> SiteDataset.load(site, run.classTable(), run.dataset()),
+                site -> Preparation.of(site, run.classTable(), run.dataset()).onHeap(),
                 folder.resolve(out));
     }
 

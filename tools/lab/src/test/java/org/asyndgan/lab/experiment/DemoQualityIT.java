@@ -15,6 +15,7 @@ import org.asyndgan.cli.plan.RunFolder;
 import org.asyndgan.cli.plan.RunPlanner;
 import org.asyndgan.cli.plan.Scoring;
 import org.asyndgan.imaging.dataset.DatasetFolder;
+import org.asyndgan.imaging.dataset.Preparation;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.nn.backend.Engine;
@@ -45,7 +46,8 @@ class DemoQualityIT {
         RunSettings run = planner.plan(data.summary().profile());
         List<SiteFolder> sites = DatasetFolder.open(folder.data()).sites();
         List<SiteDataset> images = sites.stream()
-                .map(site -> SiteDataset.load(site, run.classTable(), run.dataset()))
+                .map(site ->
+                        Preparation.of(site, run.classTable(), run.dataset()).onHeap())
                 .toList();
 
         try (var gan = new InProcessTraining(run, images);

@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import org.apache.commons.math3.stat.correlation.PearsonsCorrelation;
 import org.asyndgan.cli.plan.Preset;
 import org.asyndgan.imaging.dataset.Modality;
+import org.asyndgan.imaging.dataset.Preparation;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.TrainingSample;
@@ -30,7 +31,8 @@ class PaperPresetTest {
     void showsBrightNucleiForAGreySiteAndDarkOnesForAStainedOne() {
         List<SiteDataset> sites = Stream.of("fluorescence-b", "tissue")
                 .map(site -> SiteFolder.open(Path.of("../../samples/nuclei", site)))
-                .map(folder -> SiteDataset.load(folder, RUN.classTable(), RUN.dataset()))
+                .map(folder ->
+                        Preparation.of(folder, RUN.classTable(), RUN.dataset()).onHeap())
                 .toList();
 
         try (var training = new InProcessTraining(RUN, sites)) {

@@ -30,6 +30,7 @@ import org.asyndgan.discriminator.algorithm.secret.SimulatedSecret;
 import org.asyndgan.imaging.dataset.CaseFiles;
 import org.asyndgan.imaging.dataset.DatasetFolder;
 import org.asyndgan.imaging.dataset.LabelMapping;
+import org.asyndgan.imaging.dataset.Preparation;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.Split;
@@ -166,7 +167,8 @@ class StyleRatesTest {
         RunSettings run =
                 new RunPlanner(preset, Map.of()).plan(DatasetSummary.of(folder).profile());
         byte[] secret = SimulatedSecret.of(run.seed(), new SiteId(site.name()));
-        SiteDataset images = SiteDataset.load(site, run.classTable(), run.dataset());
+        SiteDataset images =
+                Preparation.of(site, run.classTable(), run.dataset()).onHeap();
         return LocalSite.denoiserPlan(run, SharedMasks.of(run, images, secret), secret);
     }
 }

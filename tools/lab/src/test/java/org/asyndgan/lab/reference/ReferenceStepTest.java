@@ -31,6 +31,7 @@ import org.asyndgan.generator.algorithm.GeneratorLoop;
 import org.asyndgan.generator.algorithm.folding.CentralGenerator;
 import org.asyndgan.generator.algorithm.folding.GeneratorObserver;
 import org.asyndgan.imaging.dataset.DatasetSettings;
+import org.asyndgan.imaging.dataset.Preparation;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.TrainingSample;
@@ -234,7 +235,8 @@ class ReferenceStepTest {
     /** Stretches each image to its own range, so that the reference does not depend on the product's normalisation. */
     private static SiteDataset stretched(Path folder) {
         DatasetSettings settings = DatasetSettings.resized(SIZE, List.of("grey:none"));
-        SiteDataset raw = SiteDataset.load(SiteFolder.open(folder), RUN.classTable(), settings);
+        SiteDataset raw = Preparation.of(SiteFolder.open(folder), RUN.classTable(), settings)
+                .onHeap();
         List<TrainingSample> samples = new ArrayList<>();
         for (int i = 0; i < raw.trainSize(); i++) {
             FloatTensor image = raw.sample(i, 0).image();

@@ -8,6 +8,7 @@ import java.util.Map;
 import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
 import org.asyndgan.discriminator.algorithm.secret.SimulatedSecret;
 import org.asyndgan.fixture.TinySites;
+import org.asyndgan.imaging.dataset.Preparation;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.TrainingSample;
@@ -37,19 +38,17 @@ class SegmentationDataTest {
                 "image.channels",
                 List.of("grey:none")));
         SiteFolder site = SiteFolder.open(TinySites.in(root, "mercy").get(0));
-        SiteDataset images = SiteDataset.load(site, run.classTable(), run.dataset());
+        SiteDataset images =
+                Preparation.of(site, run.classTable(), run.dataset()).onHeap();
         byte[] secret = SimulatedSecret.of(run.seed(), new SiteId("mercy"));
         List<LabelMap> shared = SharedMasks.of(run, images, secret).all().stream()
                 .map(SharedMask::labels)
                 .toList();
 
-        List<TrainingSample> baseline =
-                SegmentationData.load(run, List.of(site), List.of("mercy")).training();
+        List<TrainingSample> baseline = SegmentationData.of(run, List.of(site), List.of("mercy"), _ -> images)
+                .training();
 
         assertThat(shared.stream().distinct()).hasSizeGreaterThan(images.trainSize());
         assertThat(baseline).map(TrainingSample::labels).containsExactlyInAnyOrderElementsOf(shared);
-        assertThat(SegmentationData.cached(run, List.of(site), List.of("mercy"), root.resolve("cache"))
-                        .training())
-                .isEqualTo(baseline);
     }
 }
