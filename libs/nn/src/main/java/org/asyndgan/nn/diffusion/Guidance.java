@@ -22,8 +22,6 @@ public record Guidance(double strength, GuidanceScope scope) {
     /** A strength at which the denoisers' images show their anatomy clearly. */
     public static final Guidance MODERATE = new Guidance(1.6);
 
-    /** No run may use more, so that the attacks cover every run. */
-
     /** The strengths that attacks try, because which one reveals most depends on the data. The last is far above ours. */
     public static final List<Guidance> OF_ATTACKS = List.of(NONE, MODERATE, new Guidance(GuidanceScope.MAX_STRENGTH));
 
