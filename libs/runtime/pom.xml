@@ -15,13 +15,6 @@
     <dependency><groupId>io.micronaut</groupId><artifactId>micronaut-management</artifactId></dependency>
     <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-registry-prometheus</artifactId></dependency>
     <dependency><groupId>io.micronaut</groupId><artifactId>micronaut-jackson-databind</artifactId></dependency>
-    <dependency>
-      <groupId>io.micronaut.validation</groupId><artifactId>micronaut-validation</artifactId>
-      <exclusions>
-        <!-- Installs global Reactor hooks at startup; no reactive type is validated. -->
-        <exclusion><groupId>io.micronaut.reactor</groupId><artifactId>micronaut-reactor</artifactId></exclusion>
-      </exclusions>
-    </dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>io.projectreactor</groupId><artifactId>reactor-core</artifactId></dependency>
     <dependency><groupId>org.yaml</groupId><artifactId>snakeyaml</artifactId></dependency>

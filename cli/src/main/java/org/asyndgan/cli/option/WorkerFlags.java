@@ -1,6 +1,5 @@
 package org.asyndgan.cli.option;
 
-import io.micronaut.core.bind.annotation.Bindable;
 import io.micronaut.core.naming.NameUtils;
 import java.lang.reflect.RecordComponent;
 import java.nio.file.Path;
@@ -17,6 +16,7 @@ import org.asyndgan.cli.progress.LogFile;
 import org.asyndgan.federation.Kit;
 import org.asyndgan.kafka.log.LinkSettings;
 import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.runtime.setting.Default;
 import org.asyndgan.runtime.setting.Flag;
 import org.asyndgan.runtime.setting.HttpProperties;
 import org.asyndgan.runtime.setting.LinkProperties;
@@ -162,7 +162,7 @@ public final class WorkerFlags {
 
     private static OptionSpec optionOf(RecordComponent setting) {
         Flag flag = setting.getAnnotation(Flag.class);
-        Bindable binding = setting.getAccessor().getAnnotation(Bindable.class);
+        Default fallback = setting.getAnnotation(Default.class);
         Class<?> type = setting.getType();
         boolean isNumber = type.isPrimitive() || Number.class.isAssignableFrom(type);
         OptionSpec.Builder option = OptionSpec.builder(
@@ -171,7 +171,7 @@ public final class WorkerFlags {
                 .paramLabel(!flag.label().isEmpty() ? flag.label() : isNumber ? "N" : "WORD")
                 .description(flag.value()
                         + (type.isEnum() ? " One of ${COMPLETION-CANDIDATES}." : "")
-                        + (binding == null || type == boolean.class ? "" : " Default: " + binding.defaultValue() + "."))
+                        + (fallback == null || type == boolean.class ? "" : " Default: " + fallback.value() + "."))
                 .userObject(setting);
         return (type == List.class ? option.auxiliaryTypes(String.class).splitRegex(",") : option).build();
     }

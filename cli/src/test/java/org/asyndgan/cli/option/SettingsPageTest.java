@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
-import io.micronaut.context.annotation.ConfigurationProperties;
 import java.io.IOException;
 import java.lang.reflect.RecordComponent;
 import java.nio.file.Files;
@@ -20,6 +19,7 @@ import org.asyndgan.cli.Asyndgan;
 import org.asyndgan.generator.worker.GeneratorProperties;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.runtime.setting.Settings;
+import org.asyndgan.runtime.setting.SettingsGroup;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine.Model.OptionSpec;
 
@@ -94,7 +94,7 @@ or from environment variables: `--brokers` is `ASYNDGAN_LINK_BROKERS`. An unknow
                         .withImportOption(location -> location.contains("Properties.class"))
                         .importPackages("org.asyndgan")
                         .stream()
-                        .filter(type -> type.isAnnotatedWith(ConfigurationProperties.class))
+                        .filter(type -> type.isAnnotatedWith(SettingsGroup.class))
                         .flatMap(type -> Stream.of(type.reflect().getRecordComponents()));
     }
 

@@ -1,10 +1,7 @@
 package org.asyndgan.discriminator.page;
 
-import io.micronaut.context.annotation.ConfigurationProperties;
-import io.micronaut.context.annotation.Context;
-import io.micronaut.context.annotation.Requires;
-import io.micronaut.core.annotation.Introspected;
-import io.micronaut.core.bind.annotation.Bindable;
+import org.asyndgan.runtime.setting.Default;
+import org.asyndgan.runtime.setting.SettingsGroup;
 
 /**
  * Settings of a site's own page.
@@ -12,9 +9,5 @@ import io.micronaut.core.bind.annotation.Bindable;
  * @param dangerouslyOpenToOtherMachines serves the page to other machines, to which its secret and its real images
  *     then travel unencrypted
  */
-@Context
-@Requires(env = "site")
-@Introspected
-@ConfigurationProperties("asyndgan.site-page")
-public record SitePageProperties(
-        @Bindable(defaultValue = "false") boolean dangerouslyOpenToOtherMachines) {}
+@SettingsGroup(prefix = "asyndgan.site-page", worker = "site")
+public record SitePageProperties(@Default("false") boolean dangerouslyOpenToOtherMachines) {}

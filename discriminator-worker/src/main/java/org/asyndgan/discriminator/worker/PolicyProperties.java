@@ -1,27 +1,23 @@
 package org.asyndgan.discriminator.worker;
 
-import io.micronaut.context.annotation.ConfigurationProperties;
-import io.micronaut.core.annotation.Introspected;
 import io.micronaut.core.annotation.Nullable;
-import io.micronaut.core.bind.annotation.Bindable;
-import jakarta.validation.constraints.Min;
 import java.util.List;
+import org.asyndgan.runtime.setting.Default;
 import org.asyndgan.runtime.setting.Flag;
+import org.asyndgan.runtime.setting.SettingsException;
+import org.asyndgan.runtime.setting.SettingsGroup;
 
 /** Which runs a site may join, and who approves them. Neither a run file nor a kit can set any of this. */
-@Introspected
-@ConfigurationProperties(PolicyProperties.PREFIX)
+@SettingsGroup(prefix = PolicyProperties.PREFIX, worker = DiscriminatorWorker.KIND)
 public record PolicyProperties(
         @Flag("How runs within the policy are approved: manually (`asyndgan runs` or the site's page) or"
                 + " automatically."
                 + " DANGEROUSLY_UNCHECKED also disables the policy; use it only for data that the"
                 + " centre may see.")
-        @Bindable(defaultValue = "MANUAL")
+        @Default("MANUAL")
         Approval approval,
 
-        @Flag("Minimum number of training patients required to join a run; test patients do not count.")
-        @Bindable(defaultValue = "10")
-        @Min(1)
+        @Flag("Minimum number of training patients required to join a run; test patients do not count.") @Default("10")
         int minPatients,
 
         @Flag(
@@ -34,6 +30,7 @@ public record PolicyProperties(
     static final String PREFIX = "asyndgan.site-policy";
 
     public PolicyProperties {
+        SettingsException.requireWithin(PREFIX + ".min-patients", minPatients, 1, Integer.MAX_VALUE);
         allow = allow == null ? List.of() : List.copyOf(allow);
     }
 

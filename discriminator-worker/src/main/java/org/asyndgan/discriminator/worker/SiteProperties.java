@@ -1,22 +1,20 @@
 package org.asyndgan.discriminator.worker;
 
-import io.micronaut.context.annotation.ConfigurationProperties;
-import io.micronaut.core.annotation.Introspected;
 import io.micronaut.core.annotation.Nullable;
-import io.micronaut.core.bind.annotation.Bindable;
 import java.util.List;
 import java.util.Set;
 import org.asyndgan.discriminator.algorithm.copycheck.CopyCheck;
 import org.asyndgan.imaging.dataset.WarningCode;
 import org.asyndgan.protocol.CopyCheckStatus;
 import org.asyndgan.protocol.SiteId;
+import org.asyndgan.runtime.setting.Default;
 import org.asyndgan.runtime.setting.Flag;
 import org.asyndgan.runtime.setting.Settings;
 import org.asyndgan.runtime.setting.SettingsException;
+import org.asyndgan.runtime.setting.SettingsGroup;
 
 /** A site's local settings. They are not part of the run file, and a kit may set only the name. */
-@Introspected
-@ConfigurationProperties(SiteProperties.PREFIX)
+@SettingsGroup(prefix = SiteProperties.PREFIX, worker = DiscriminatorWorker.KIND)
 public record SiteProperties(
         @Flag(label = "SITE", value = "Name of the site.") @Nullable
         String name,
@@ -34,27 +32,27 @@ public record SiteProperties(
         @Flag(label = "CODE", value = WarningCode.HELP) @Nullable
         List<String> accept,
 
-        @Flag("Does not share body masks, which show each patient's outline.") @Bindable(defaultValue = "false")
+        @Flag("Does not share body masks, which show each patient's outline.") @Default("false")
         boolean withholdBody,
 
         @Flag("Does not tell which slices form a volume. Synthetic volumes then take their shapes from other sites.")
-        @Bindable(defaultValue = "false")
+        @Default("false")
         boolean withholdSliceOrder,
 
         @Flag(
                 "Trains no denoiser and answers no draft batches. In a run with a draft, the data set then has no cases in the style of this site.")
-        @Bindable(defaultValue = "false")
+        @Default("false")
         boolean withholdDenoiser,
 
         @Flag("Also sends the discriminator's loss on real images, and adds it and their score to /prometheus.")
-        @Bindable(defaultValue = "false")
+        @Default("false")
         boolean sendRealScores,
 
         @Flag("Fine-tunes the run's U-Net on the site's images, and sends its weights. They can reveal who took part.")
-        @Bindable(defaultValue = "false")
+        @Default("false")
         boolean sendWeights,
 
-        @Flag("What the site does if a synthetic image copies a real one.") @Bindable(defaultValue = "PAUSE")
+        @Flag("What the site does if a synthetic image copies a real one.") @Default("PAUSE")
         CopyCheck.Mode copyCheck) {
 
     static final String PREFIX = "asyndgan.site";

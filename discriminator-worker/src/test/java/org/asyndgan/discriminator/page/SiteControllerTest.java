@@ -2,7 +2,9 @@ package org.asyndgan.discriminator.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.micronaut.context.DefaultApplicationContextBuilder;
 import io.micronaut.context.annotation.Property;
+import io.micronaut.core.annotation.Introspected;
 import io.micronaut.http.HttpRequest;
 import io.micronaut.http.HttpResponse;
 import io.micronaut.http.MutableHttpRequest;
@@ -18,6 +20,7 @@ import java.nio.file.Files;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import org.asyndgan.base.PrivateFiles;
 import org.asyndgan.discriminator.algorithm.denoiser.DenoiserPlan;
 import org.asyndgan.discriminator.algorithm.denoiser.DenoiserTraining;
@@ -28,18 +31,29 @@ import org.asyndgan.discriminator.approval.SiteDecisions;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.protocol.Participation;
 import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.runtime.setting.Settings;
+import org.asyndgan.runtime.setting.WorkerArguments;
 import org.asyndgan.runtime.telemetry.WorkerHealth;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@MicronautTest(environments = "site")
-@Property(name = "asyndgan.state", value = "target/site-controller-${random.uuid}")
-@Property(name = "asyndgan.site.name", value = "mercy")
-@Property(name = "asyndgan.site.data", value = "data")
-@Property(name = "asyndgan.http.allowed-hosts", value = "mercy,site.hospital.example")
+@MicronautTest(environments = "site", contextBuilder = SiteControllerTest.Mercy.class)
 @Property(name = "micronaut.http.client.read-timeout", value = "5m")
 class SiteControllerTest {
+
+    @Introspected
+    public static final class Mercy extends DefaultApplicationContextBuilder {
+
+        public Mercy() {
+            Map<String, Object> flags = Map.of(
+                    "asyndgan.state", "target/site-controller-" + UUID.randomUUID(),
+                    "asyndgan.site.name", "mercy",
+                    "asyndgan.site.data", "data",
+                    "asyndgan.http.allowed-hosts", "mercy,site.hospital.example");
+            singletons(Settings.beansOf("site", new WorkerArguments(flags, Map.of(), run -> run)));
+        }
+    }
 
     private static final List<String> PATHS = List.of("/", "/api/site", "/page/site.js", "/health", "/prometheus");
 

@@ -1,16 +1,14 @@
 package org.asyndgan.generator.worker;
 
-import io.micronaut.context.annotation.ConfigurationProperties;
-import io.micronaut.core.annotation.Introspected;
 import io.micronaut.core.annotation.Nullable;
 import java.nio.file.Path;
 import java.util.List;
 import org.asyndgan.runtime.setting.Flag;
 import org.asyndgan.runtime.setting.SettingsException;
+import org.asyndgan.runtime.setting.SettingsGroup;
 
 /** Settings local to the generator. They are not published to the sites. */
-@Introspected
-@ConfigurationProperties(GeneratorProperties.PREFIX)
+@SettingsGroup(prefix = GeneratorProperties.PREFIX, worker = GeneratorWorker.NAME)
 public record GeneratorProperties(
         @Flag(
                 label = "SITE",

@@ -1,8 +1,5 @@
 package org.asyndgan.runtime.setting;
 
-import io.micronaut.context.annotation.ConfigurationProperties;
-import io.micronaut.core.annotation.Introspected;
-import io.micronaut.core.bind.annotation.Bindable;
 import org.asyndgan.nn.backend.Engine;
 
 /**
@@ -11,11 +8,9 @@ import org.asyndgan.nn.backend.Engine;
  * @param backend {@code nd4j}, or {@code torch} if its module is on the class path
  * @param device {@code cpu} or {@code cuda}; applies only to torch
  */
-@Introspected
-@ConfigurationProperties("asyndgan.engine")
+@SettingsGroup(prefix = "asyndgan.engine")
 public record EngineProperties(
-        @Bindable(defaultValue = "nd4j") String backend,
-        @Bindable(defaultValue = "cpu") String device) {
+        @Default("nd4j") String backend, @Default("cpu") String device) {
 
     /** Selects this backend for the process; 0 threads keeps the default. Call it before opening a network. */
     public void activate(int threads) {

@@ -1,11 +1,6 @@
 package org.asyndgan.runtime.setting;
 
-import io.micronaut.context.annotation.ConfigurationProperties;
-import io.micronaut.core.annotation.Introspected;
 import io.micronaut.core.annotation.Nullable;
-import io.micronaut.core.bind.annotation.Bindable;
-import jakarta.validation.constraints.Max;
-import jakarta.validation.constraints.Min;
 import java.time.Duration;
 import java.util.List;
 
@@ -17,23 +12,21 @@ import java.util.List;
  *     Prometheus scrapes {@code generator:8080}
  * @param linger how long a finished worker keeps serving, so that its final metrics can be scraped
  */
-@Introspected
-@ConfigurationProperties(HttpProperties.PREFIX)
+@SettingsGroup(prefix = HttpProperties.PREFIX)
 public record HttpProperties(
-        @Bindable(defaultValue = "127.0.0.1") String host,
+        @Default("127.0.0.1") String host,
 
         @Flag(name = "http-port", value = "Port for /health, /prometheus and the page; 0 picks a free port.")
-        @Bindable(defaultValue = "0")
-        @Min(0)
-        @Max(65535)
+        @Default("0")
         int port,
 
         @Nullable List<String> allowedHosts,
-        @Bindable(defaultValue = "0s") Duration linger) {
+        @Default("0s") Duration linger) {
 
     static final String PREFIX = "asyndgan.http";
 
     public HttpProperties {
+        SettingsException.requireWithin(PREFIX + ".port", port, 0, 65535);
         if (linger.isNegative()) {
             throw SettingsException.refused(
                     "Setting " + PREFIX + ".linger is " + linger + ", but must not be negative");

@@ -1,20 +1,14 @@
 package org.asyndgan.runtime.setting;
 
-import io.micronaut.context.annotation.ConfigurationProperties;
-import io.micronaut.context.env.PropertySource;
-import io.micronaut.context.env.PropertySource.PropertyConvention;
-import io.micronaut.context.env.SystemPropertiesPropertySource;
-import io.micronaut.core.io.service.SoftServiceLoader;
-import io.micronaut.inject.BeanDefinitionReference;
+import io.micronaut.core.beans.BeanIntrospector;
 import java.lang.reflect.RecordComponent;
-import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -22,82 +16,102 @@ import java.util.stream.Stream;
 /**
  * The names of all settings. Any other name is an error, because a misspelt protection would silently do nothing.
  *
- * <p>They are the components of all {@code @ConfigurationProperties} records on the class path, so workers of different
+ * <p>They are the components of all {@link SettingsGroup} records on the class path, so workers of different
  * kinds can share a file or an environment. Each setting has one property key and one environment variable.
  */
 final class KnownSettings {
 
     private static final String ROOT = WorkerProperties.PREFIX;
 
-    /** The built-in application.yml configures Micronaut under these prefixes. */
-    private static final List<String> FRAMEWORK = List.of("micronaut.", "endpoints.", "jackson.");
+    static final List<Class<? extends Record>> GROUPS =
+            BeanIntrospector.SHARED.findIntrospectedTypes(type -> type.getName().startsWith("org.asyndgan.")).stream()
+                    .filter(type -> type.isAnnotationPresent(SettingsGroup.class))
+                    .sorted(Comparator.comparing(
+                            type -> type.getAnnotation(SettingsGroup.class).prefix()))
+                    .<Class<? extends Record>>map(type -> type.asSubclass(Record.class))
+                    .toList();
 
-    static final List<RecordComponent> COMPONENTS = discover();
+    static final List<RecordComponent> COMPONENTS = GROUPS.stream()
+            .flatMap(group -> Stream.of(group.getRecordComponents()))
+            .toList();
+
     private static final KnownSettings KEYS = new KnownSettings(name -> name);
 
-    // The two additional properties are read directly instead of being bound to a record.
+    // The additional properties and variables are read directly instead of being bound to a record.
     private static final KnownSettings SYSTEM_PROPERTIES =
             new KnownSettings(name -> name, "asyndgan.engine.libtorch-cuda", "asyndgan.registry.home");
     private static final KnownSettings VARIABLES =
             new KnownSettings(KnownSettings::asVariable, "ASYNDGAN_LOG", "ASYNDGAN_LOG_FORMAT");
 
-    private final SortedMap<String, Class<?>> types = new TreeMap<>();
-    private final List<String> mapPrefixes = new ArrayList<>();
+    /** The key of each setting, by its spelling in one kind of source. */
+    private final SortedMap<String, String> keys = new TreeMap<>();
+
+    /** The same for the prefixes of the settings that are maps. */
+    private final SortedMap<String, String> mapPrefixes = new TreeMap<>();
 
     private KnownSettings(UnaryOperator<String> spelling, String... additional) {
         for (RecordComponent setting : COMPONENTS) {
-            if (Map.class.isAssignableFrom(setting.getType())) {
-                mapPrefixes.add(spelling.apply(Settings.nameOf(setting) + "."));
+            String key = Settings.nameOf(setting);
+            if (setting.getType() == Map.class) {
+                mapPrefixes.put(spelling.apply(key + "."), key + ".");
             } else {
-                types.put(spelling.apply(Settings.nameOf(setting)), setting.getType());
+                keys.put(spelling.apply(key), key);
             }
         }
-        Stream.of(additional).forEach(name -> types.put(name, String.class));
-    }
-
-    /** Checks a source that contains only settings: flags, a kit or {@code --config}. */
-    static void require(Map<String, ?> given) {
-        new TreeMap<>(given).forEach(KEYS::require);
+        Stream.of(additional).forEach(name -> keys.put(name, name));
     }
 
     /**
-     * Checks a source that may also contain the settings of other programs.
+     * Returns the settings of a source that contains nothing else, by key: flags, a kit or {@code --config}.
      *
      * @throws SettingsException ADG-504 if a name is unknown, ADG-503 if a value is empty
      */
-    static void require(PropertySource source) {
-        boolean isEnvironment = source.getConvention() == PropertyConvention.ENVIRONMENT_VARIABLE;
-        boolean isSystem = source instanceof SystemPropertiesPropertySource;
-        KnownSettings known = isEnvironment ? VARIABLES : isSystem ? SYSTEM_PROPERTIES : KEYS;
-        for (String name : source) {
-            if ((isEnvironment || isSystem)
-                    ? isMeantAsSetting(name)
-                    : FRAMEWORK.stream().noneMatch(name::startsWith)) {
-                known.require(name, source.get(name));
-            }
-        }
+    static Map<String, Object> ofKeys(Map<String, ?> given) {
+        return KEYS.select(given, _ -> true);
     }
 
-    private void require(String name, Object value) {
-        // Map entries are passed to the Kafka clients, where an empty value is meaningful.
-        if (mapPrefixes.stream().anyMatch(name::startsWith)) {
-            return;
+    /** As {@link #ofKeys}, but skips the variables of other programs. */
+    static Map<String, Object> ofVariables(Map<String, String> environment) {
+        return VARIABLES.select(environment, KnownSettings::isMeantAsSetting);
+    }
+
+    /** As {@link #ofKeys}, but skips the properties of other programs. */
+    static Map<String, Object> ofSystemProperties(Map<String, String> properties) {
+        return SYSTEM_PROPERTIES.select(properties, KnownSettings::isMeantAsSetting);
+    }
+
+    private Map<String, Object> select(Map<String, ?> source, Predicate<String> isOurs) {
+        Map<String, Object> selected = new TreeMap<>();
+        new TreeMap<>(source).forEach((name, value) -> {
+            if (isOurs.test(name)) {
+                selected.put(keyOf(name, value), value);
+            }
+        });
+        return selected;
+    }
+
+    private String keyOf(String name, Object value) {
+        // Map entries are passed to the Kafka clients. Their names have only dots, and an empty value is meaningful.
+        for (Map.Entry<String, String> prefix : mapPrefixes.entrySet()) {
+            if (name.startsWith(prefix.getKey())) {
+                String entry = name.substring(prefix.getKey().length()).replaceAll("[-_]", ".");
+                return prefix.getValue() + (this == VARIABLES ? entry.toLowerCase(Locale.ROOT) : entry);
+            }
         }
-        String withoutIndex = name.replaceFirst("\\[\\d+]$", "");
-        boolean isElement = Collection.class.isAssignableFrom(types.getOrDefault(withoutIndex, Object.class));
-        if (!types.containsKey(name) && !isElement) {
+        if (!keys.containsKey(name)) {
             throw SettingsException.unknown(name, nearest(name));
         }
-        if (value == null || value.toString().isBlank()) {
+        if (value.toString().isBlank()) {
             throw SettingsException.empty(name);
         }
+        return keys.get(name);
     }
 
     /** Whether the name has our prefix, possibly misspelt, or is a long setting name that only lacks the prefix. */
     private static boolean isMeantAsSetting(String name) {
         String variable = asVariable(name);
         boolean lacksRoot =
-                variable.split("_", -1).length >= 3 && VARIABLES.types.containsKey(asVariable(ROOT + "." + name));
+                variable.split("_", -1).length >= 3 && VARIABLES.keys.containsKey(asVariable(ROOT + "." + name));
         return hasRoot(variable) || lacksRoot;
     }
 
@@ -109,7 +123,8 @@ final class KnownSettings {
     /** The known name with the smallest edit distance, ignoring the root, case and the kind of separator. */
     private String nearest(String name) {
         String given = withoutRoot(name);
-        return Stream.concat(types.keySet().stream(), mapPrefixes.stream().map(prefix -> prefix + "*"))
+        return Stream.concat(
+                        keys.keySet().stream(), mapPrefixes.keySet().stream().map(prefix -> prefix + "*"))
                 .min(Comparator.comparingInt(known -> {
                     String candidate = withoutRoot(known);
                     // For a map setting, compare only the prefix. Tripling the distance lets only close matches win.
@@ -143,17 +158,5 @@ final class KnownSettings {
             previous = row;
         }
         return previous[b.length()];
-    }
-
-    /** Reads Micronaut's index of beans, which also lists those that are disabled for this kind of worker. */
-    private static List<RecordComponent> discover() {
-        ClassLoader loader = KnownSettings.class.getClassLoader();
-        return SoftServiceLoader.load(BeanDefinitionReference.class, loader).collectAll().stream()
-                .filter(bean -> bean.getClass().getName().startsWith("org.asyndgan."))
-                .<Class<?>>map(bean -> bean.getBeanType())
-                .filter(type -> type.isRecord() && type.isAnnotationPresent(ConfigurationProperties.class))
-                .flatMap(type -> Stream.of(type.getRecordComponents()))
-                .sorted(Comparator.comparing(setting -> Settings.nameOf(setting)))
-                .toList();
     }
 }

@@ -1,13 +1,7 @@
 package org.asyndgan.runtime.setting;
 
-import io.micronaut.context.annotation.ConfigurationProperties;
-import io.micronaut.core.annotation.Introspected;
 import io.micronaut.core.annotation.Nullable;
-import io.micronaut.core.bind.annotation.Bindable;
-import io.micronaut.core.convert.format.MapFormat;
-import io.micronaut.core.convert.format.MapFormat.MapTransformation;
 import java.util.Map;
-import java.util.TreeMap;
 import org.asyndgan.kafka.BrokerSettings;
 import org.asyndgan.kafka.RegistrySettings;
 import org.asyndgan.kafka.log.LinkSettings;
@@ -20,11 +14,10 @@ import org.asyndgan.kafka.log.LinkSettings;
  * @param dangerouslyAllowPlainText allows sending masks, images and gradients unencrypted, for isolated networks;
  *     loopback connections are always allowed
  */
-@Introspected
-@ConfigurationProperties(LinkProperties.PREFIX)
+@SettingsGroup(prefix = LinkProperties.PREFIX)
 public record LinkProperties(
         @Flag(label = "NAME", value = "Name of the federation, used as the prefix of all its topics.")
-        @Bindable(defaultValue = LinkSettings.DEFAULT_FEDERATION)
+        @Default(LinkSettings.DEFAULT_FEDERATION)
         String federation,
 
         @Flag(label = "HOST:PORT,...", value = "Kafka brokers.") @Nullable
@@ -33,28 +26,17 @@ public record LinkProperties(
         @Flag(label = "URL", value = "Schema registry, such as http://registry:8081.") @Nullable
         String registry,
 
-        @Nullable @MapFormat(transformation = MapTransformation.FLAT)
         Map<String, String> kafka,
 
-        @Nullable @MapFormat(transformation = MapTransformation.FLAT)
         Map<String, String> registryClient,
 
-        @Bindable(defaultValue = "false") boolean dangerouslyAllowPlainText) {
+        @Default("false") boolean dangerouslyAllowPlainText) {
 
     static final String PREFIX = "asyndgan.link";
 
     public LinkProperties {
-        kafka = dotted(kafka);
-        registryClient = dotted(registryClient);
-    }
-
-    /** Restores dots, which environment variables cannot contain. Client property names use no other separator. */
-    private static Map<String, String> dotted(@Nullable Map<String, String> given) {
-        Map<String, String> dotted = new TreeMap<>();
-        if (given != null) {
-            given.forEach((key, value) -> dotted.put(key.replace('-', '.').replace('_', '.'), value));
-        }
-        return Map.copyOf(dotted);
+        kafka = Map.copyOf(kafka);
+        registryClient = Map.copyOf(registryClient);
     }
 
     /**

@@ -31,6 +31,14 @@ public final class SettingsException extends CodedException {
         return new SettingsException(ErrorCode.SETTING_INVALID, message + ".", null);
     }
 
+    /** Checks the range of a setting; both limits are allowed. */
+    public static void requireWithin(String setting, int value, int min, int max) {
+        if (value < min || value > max) {
+            throw refused("Setting " + setting + " is " + value + ", but must be "
+                    + (max == Integer.MAX_VALUE ? "at least " + min : "from " + min + " to " + max));
+        }
+    }
+
     /** Wraps a validation error from the core, which names settings without their prefix. */
     static SettingsException refused(String prefix, IllegalArgumentException cause) {
         return new SettingsException(

@@ -20,8 +20,7 @@ import org.yaml.snakeyaml.nodes.SequenceNode;
 import org.yaml.snakeyaml.nodes.Tag;
 
 /**
- * Reads the {@code --config} file. Micronaut's loaders would silently let a repeated key or group replace the earlier
- * one.
+ * Reads the {@code --config} file. A group may be repeated, but a setting may not.
  *
  * <p>Errors never quote the file, which may contain passwords.
  */

@@ -1,16 +1,11 @@
 package org.asyndgan.runtime.setting;
 
-import io.micronaut.context.annotation.ConfigurationProperties;
-import io.micronaut.core.annotation.Introspected;
 import io.micronaut.core.annotation.Nullable;
-import io.micronaut.core.bind.annotation.Bindable;
-import jakarta.validation.constraints.Min;
 import java.nio.file.Path;
 import org.asyndgan.protocol.RunSettings;
 
 /** Settings common to all workers. */
-@Introspected
-@ConfigurationProperties(WorkerProperties.PREFIX)
+@SettingsGroup(prefix = WorkerProperties.PREFIX)
 public record WorkerProperties(
         @Flag(
                 label = "NAME",
@@ -20,20 +15,23 @@ public record WorkerProperties(
         String run,
 
         @Flag(label = "DIR", value = "Folder for snapshots and other state, with one subfolder per run.")
-        @Bindable(defaultValue = WorkerProperties.DEFAULT_STATE)
+        @Default(WorkerProperties.DEFAULT_STATE)
         String state,
 
         @Flag("Number of compute threads; 0 uses OMP_NUM_THREADS or all processors. A replay needs the same number.")
-        @Bindable(defaultValue = "0")
-        @Min(0)
+        @Default("0")
         int threads,
 
-        @Flag("Exits when the parent process exits.") @Bindable(defaultValue = "false")
+        @Flag("Exits when the parent process exits.") @Default("false")
         boolean exitWithParent) {
 
     public static final String DEFAULT_STATE = "state";
 
     static final String PREFIX = "asyndgan";
+
+    public WorkerProperties {
+        SettingsException.requireWithin(PREFIX + ".threads", threads, 0, Integer.MAX_VALUE);
+    }
 
     /**
      * Returns the folder for one worker's state in one run. It may not exist yet.

@@ -3,9 +3,6 @@ package org.asyndgan.runtime.setting;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.micronaut.context.ApplicationContext;
-import io.micronaut.context.env.MapPropertySource;
-import io.micronaut.context.env.PropertySource;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -50,20 +47,16 @@ class LinkPropertiesTest {
 
     @Test
     void canBeGivenByTheEnvironmentAlone() {
-        Map<String, Object> environment = Map.of(
+        Map<String, String> environment = Map.of(
                 "ASYNDGAN_LINK_FEDERATION", "nuclei",
                 "ASYNDGAN_LINK_BROKERS", "broker:9093",
                 "ASYNDGAN_LINK_REGISTRY", "https://registry:8443",
                 "ASYNDGAN_LINK_KAFKA_SECURITY_PROTOCOL", "SASL_SSL",
                 "ASYNDGAN_LINK_KAFKA_SASL_JAAS_CONFIG", "x");
 
-        LinkSettings link;
-        try (ApplicationContext context = ApplicationContext.builder()
-                .deduceEnvironment(false)
-                .propertySources(environment(environment))
-                .start()) {
-            link = context.getBean(LinkSettings.class);
-        }
+        LinkSettings link = new GivenSettings(arguments(Map.of()), environment, Map.of())
+                .bind(LinkProperties.class)
+                .settings();
 
         assertThat(link.federation()).isEqualTo("nuclei");
         assertThat(link.broker().client())
@@ -193,15 +186,6 @@ class LinkPropertiesTest {
                     .hasMessage("Setting asyndgan.http.linger is \"soon\", which is not a duration such as 30s"
                             + " or 5m. (ADG-503)");
         }
-    }
-
-    private static PropertySource environment(Map<String, Object> variables) {
-        return new MapPropertySource("env", variables) {
-            @Override
-            public PropertyConvention getConvention() {
-                return PropertyConvention.ENVIRONMENT_VARIABLE;
-            }
-        };
     }
 
     private static LinkProperties bound(Map<String, Object> properties) {

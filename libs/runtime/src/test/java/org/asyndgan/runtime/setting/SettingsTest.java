@@ -4,33 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.micronaut.context.env.PropertySource;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 import org.asyndgan.protocol.RunSettings;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class SettingsTest {
-
-    @Test
-    void checksAFileThatMicronautLoadsItself(@TempDir Path folder) throws IOException {
-        Path file = Files.writeString(folder.resolve("own.properties"), "link.brokers=file");
-
-        System.setProperty("micronaut.config.files", file.toString());
-        try {
-            assertThatThrownBy(() -> Settings.bind(arguments(Map.of()), LinkProperties.class))
-                    .hasMessageContainingAll("ADG-504", "asyndgan.link.brokers");
-        } finally {
-            System.clearProperty("micronaut.config.files");
-        }
-    }
 
     @ParameterizedTest
     @CsvSource({
@@ -44,7 +29,7 @@ class SettingsTest {
         "ASYNDGAN_THREADS, '', ADG-503, ASYNDGAN_THREADS"
     })
     void refusesAVariable(String name, String value, String code, String named) {
-        assertThatThrownBy(() -> KnownSettings.require(environment(name, value)))
+        assertThatThrownBy(() -> KnownSettings.ofVariables(Map.of(name, value)))
                 .hasMessageContainingAll(code, name, named);
     }
 
@@ -58,15 +43,7 @@ class SettingsTest {
         "HTTP_PORT, ''"
     })
     void acceptsAVariable(String name, String value) {
-        assertThatCode(() -> KnownSettings.require(environment(name, value))).doesNotThrowAnyException();
-    }
-
-    private static PropertySource environment(String name, String value) {
-        return PropertySource.of(
-                "env",
-                Map.of(name, value),
-                PropertySource.PropertyConvention.ENVIRONMENT_VARIABLE,
-                PropertySource.Origin.of("test"));
+        assertThatCode(() -> KnownSettings.ofVariables(Map.of(name, value))).doesNotThrowAnyException();
     }
 
     @ParameterizedTest
@@ -108,16 +85,56 @@ class SettingsTest {
     }
 
     @Test
-    void readsNoFileThatItCannotCheck(@TempDir Path folder) throws IOException {
-        Path imported = Files.writeString(folder.resolve("imported.yml"), "asyndgan.http.port: 1234");
-        Path file = Files.writeString(folder.resolve("named.yml"), "micronaut.config.import: " + imported.toUri());
-        System.setProperty("micronaut.config.files", file.toString());
-        try {
-            assertThat(Settings.bind(arguments(Map.of()), HttpProperties.class).port())
-                    .isZero();
-        } finally {
-            System.clearProperty("micronaut.config.files");
-        }
+    void aFlagOverridesASystemPropertyAVariableAndAFileInThatOrder() {
+        String brokers = "asyndgan.link.brokers";
+        String registry = "asyndgan.link.registry";
+        String protocol = "asyndgan.link.kafka.security.protocol";
+        var arguments = new WorkerArguments(
+                Map.of(brokers, "flag"),
+                Map.of(brokers, "file", registry, "file", protocol, "file", "asyndgan.link.federation", "file"),
+                run -> run);
+        Map<String, String> environment = Map.of(
+                "ASYNDGAN_LINK_BROKERS", "variable",
+                "ASYNDGAN_LINK_REGISTRY", "variable",
+                "ASYNDGAN_LINK_KAFKA_SECURITY_PROTOCOL", "variable");
+
+        var given = new GivenSettings(arguments, environment, Map.of(brokers, "property", registry, "property"));
+
+        assertThat(given.bind(LinkProperties.class))
+                .isEqualTo(new LinkProperties(
+                        "file", "flag", "property", Map.of("security.protocol", "variable"), Map.of(), false));
+    }
+
+    @Test
+    void fillsInVariablesOnce() {
+        Map<String, Object> flags = Map.of("asyndgan.link.registry-client.user.info", "${USER}:${PASSWORD}${END:!}");
+
+        var given = new GivenSettings(arguments(flags), Map.of("USER", "me", "PASSWORD", "$1\\${USER}"), Map.of());
+
+        assertThat(given.bind(LinkProperties.class).registryClient()).isEqualTo(Map.of("user.info", "me:$1\\${USER}!"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"250ms, PT0.25S", "45s, PT45S", "2m, PT2M", "1h, PT1H", "1d, P1D"})
+    void readsADurationAndAList(String text, Duration expected) {
+        Map<String, Object> flags = Map.of("asyndgan.http.linger", text, "asyndgan.http.allowed-hosts", "a,b");
+
+        assertThat(Settings.bind(arguments(flags), HttpProperties.class))
+                .isEqualTo(new HttpProperties("127.0.0.1", 0, List.of("a", "b"), expected));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "asyndgan.threads, 1.5, an integer",
+        "asyndgan.threads, null, an integer",
+        "asyndgan.threads, 99999999999, an integer",
+        "asyndgan.exit-with-parent, 1, true or false",
+        "asyndgan.exit-with-parent, yes, true or false",
+        "asyndgan.exit-with-parent, null, true or false"
+    })
+    void refusesAValueOfAnotherTypeAlsoInAGroupThatIsNotBound(String name, String value, String expected) {
+        assertThatThrownBy(() -> Settings.bind(arguments(Map.of(name, value)), HttpProperties.class))
+                .hasMessageContainingAll("ADG-503", name, value, expected);
     }
 
     @Test
