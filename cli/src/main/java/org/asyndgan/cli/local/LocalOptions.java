@@ -124,7 +124,7 @@ final class LocalOptions {
                 folder.run().requireResumable();
             }
             Engine.unusedGpu().ifPresent(screen::note);
-            screen.stage("Reading the images in " + (resume ? folder.data() : data));
+            screen.stage("Reading the images in " + data);
             LocalData images = resume ? LocalData.of(folder) : plan(planner, local, folder, screen);
             Engine.useThreads(ComputeThreads.settle(
                     folder, threads, Threads.available(), images.sites().size(), screen::note));
@@ -150,7 +150,7 @@ final class LocalOptions {
             LocalData data =
                     LocalData.of(local, folder, planner.requested().image().plane());
             screen.note(data.describe());
-            // The summary is of the user's folder. The run's copy declares all classes.
+            // The summary is of the user's folder. The run's lists declare all classes.
             Structures.requirePublishableNames(data.summary().sites().stream()
                     .map(DatasetSummary.Site::files)
                     .toList());

@@ -55,7 +55,7 @@ public final class LocalData {
     }
 
     /**
-     * Opens the run's data set, creating it from the user's data on the first start.
+     * Opens the run's data set, freezing the user's data on the first start.
      *
      * @param plane the plane in which volumes are sliced; {@link Plane#NONE} for that of their acquisition
      * @throws org.asyndgan.imaging.dataset.DatasetException if a folder or file is invalid
@@ -63,15 +63,17 @@ public final class LocalData {
      *     training or test images
      */
     public static LocalData of(LocalSettings local, RunFolder run, Plane plane) {
-        if (Files.exists(run.data())) {
-            return inspect(local, plane, RunData.open(run.data()));
+        var frozen = new RunData(run.data());
+        if (Files.exists(frozen.path())) {
+            return inspect(local, plane, frozen.open());
         }
         LocalData found = inspect(local, plane, DatasetFolder.open(Path.of(local.data())));
-        RunData.keep(found.folder, run);
-        return new LocalData(
-                DatasetFolder.open(run.data()).with(LabelMapping.parse(local.labelMap())),
-                found.summary,
-                found.inspection);
+        try {
+            DatasetFolder listed = frozen.freeze(found.folder).with(LabelMapping.parse(local.labelMap()));
+            return new LocalData(listed, found.summary, found.inspection);
+        } catch (IOException e) {
+            throw run.notWritable(e);
+        }
     }
 
     /** Opens the data set of a run whose settings are saved. */

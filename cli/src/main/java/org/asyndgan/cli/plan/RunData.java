@@ -2,153 +2,120 @@ package org.asyndgan.cli.plan;
 
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
-import org.asyndgan.base.FileErrors;
 import org.asyndgan.base.FolderTree;
 import org.asyndgan.base.Progress;
 import org.asyndgan.base.Sha256;
 import org.asyndgan.imaging.dataset.CaseFiles;
 import org.asyndgan.imaging.dataset.DatasetFolder;
-import org.asyndgan.imaging.dataset.DatasetJson;
-import org.asyndgan.imaging.dataset.ScanFiles;
+import org.asyndgan.imaging.dataset.FileList;
+import org.asyndgan.imaging.dataset.FrozenSite;
 import org.asyndgan.imaging.dataset.SiteFolder;
-import org.asyndgan.imaging.file.Csv;
 import org.asyndgan.imaging.volume.Listing;
-import org.asyndgan.imaging.volume.VolumeFiles;
 
 /**
- * A run's fixed data set: links to the user's files.
- *
- * <p>A manifest records the split and {@code SHA256SUMS} records the checksums. Files added later are ignored, and a
- * changed or missing file is an error.
+ * The folder {@code data} of a local run, with one {@link FrozenSite} per site. Files that the user adds later are ignored,
+ * and a changed or missing one is an error.
  */
-final class RunData {
+record RunData(Path path) {
 
-    private static final String COLOURS = "labelmap.txt";
-
-    private RunData() {}
-
-    /**
-     * Writes the folder atomically.
-     *
-     * @throws CodedException ADG-624 if it cannot be written
-     */
-    static void keep(DatasetFolder data, RunFolder run) {
-        try {
-            FolderTree.write(run.data(), fresh -> write(data, fresh));
-        } catch (IOException e) {
-            throw run.notWritable(e);
-        }
+    /** Writes the folder atomically, and returns the cases as the run's workers will find them. */
+    DatasetFolder freeze(DatasetFolder data) throws IOException {
+        FolderTree.write(path, fresh -> {
+            for (SiteFolder site : data.sites()) {
+                new FrozenSite(fresh.resolve(site.name())).write(site);
+            }
+        });
+        return listedCases();
     }
 
-    private static void write(DatasetFolder data, Path fresh) throws IOException {
-        List<List<String>> manifest = new ArrayList<>(List.of(List.of("file", "site", "split", "patient")));
-        List<Checksum> sums = new ArrayList<>();
-        for (SiteFolder site : data.sites()) {
-            Files.createDirectories(fresh.resolve(site.name()).resolve("images"));
-            Files.createDirectories(fresh.resolve(site.name()).resolve("labels"));
-            for (CaseFiles files : site.cases()) {
-                String name = nameOf(files);
-                SortedMap<Integer, Path> channels = files.scan().files();
-                for (Map.Entry<Integer, Path> channel : channels.entrySet()) {
-                    String suffix = channels.keySet().equals(Set.of(0)) ? "" : String.format("_%04d", channel.getKey());
-                    sums.addAll(link(channel.getValue(), fresh, site.name() + "/images/" + name + suffix));
-                }
-                sums.addAll(link(files.label(), fresh, site.name() + "/labels/" + name));
-                manifest.add(List.of(
-                        name,
-                        site.name(),
-                        files.split().toString(),
-                        files.declaredPatient().orElse("")));
-            }
-            if (!site.description().equals(DatasetJson.NONE)) {
-                site.description()
-                        .writeTo(fresh.resolve(site.name()), site.cases().size(), "", List.of());
-            }
-            Path parent =
-                    site.cases().get(0).label().toAbsolutePath().getParent().getParent();
-            for (Path colours : SiteFolder.colourFile(parent).stream().toList()) {
-                Files.copy(colours, fresh.resolve(site.name()).resolve(COLOURS));
+    /** Returns the run's cases, or fails with ADG-711 if a file is missing or has changed. */
+    DatasetFolder open() {
+        if (LinkedData.isOne(path)) {
+            LinkedData.requireUnchanged(path);
+            return DatasetFolder.open(path);
+        }
+        for (FrozenSite site : sites()) {
+            FileList list = listWithProgress(site);
+            List<String> changes = list.changes();
+            if (!changes.isEmpty()) {
+                throw new CodedException(
+                        ErrorCode.RUN_DATA_CHANGED,
+                        "Files in " + list.folder() + " have changed since the run started: " + Listing.some(changes)
+                                + ". Restore them, resume with the --data to which they have moved, or start a new run.");
             }
         }
-        Files.writeString(fresh.resolve("manifest.csv"), Csv.text(manifest));
-        Checksum.writeAll(sums, fresh);
+        return listedCases();
     }
 
-    /** Links a file or folder under a new base name and returns the checksums of its files. */
-    private static List<Checksum> link(Path original, Path folder, String base) throws IOException {
-        String name = Listing.name(original);
-        String ending = name.substring(ScanFiles.baseName(original).orElse(name).length());
-        Path link = folder.resolve(base + ending);
-        if (!Files.isDirectory(original)) {
-            return linkFile(original, link, folder);
-        }
-        // One link per file, so that slices or segments that are added later are ignored.
-        Files.createDirectory(link);
-        List<Checksum> sums = new ArrayList<>();
-        for (Path file :
-                Listing.all(original).stream().filter(Files::isRegularFile).toList()) {
-            sums.addAll(linkFile(file, link.resolve(file.getFileName()), folder));
-        }
-        return sums;
+    private DatasetFolder listedCases() {
+        return new DatasetFolder(path, sites().stream().map(FrozenSite::open).toList());
     }
 
-    /** Links a file and returns its checksum, and that of its data file if it is a detached header. */
-    private static List<Checksum> linkFile(Path original, Path link, Path folder) throws IOException {
-        Path target = targetOf(original);
-        Files.createSymbolicLink(link, target);
-        List<Checksum> sums = new ArrayList<>();
-        sums.add(new Checksum(Sha256.ofFile(link), folder.relativize(link)));
-        for (Path data : VolumeFiles.dataFile(target).stream().toList()) {
-            sums.add(new Checksum(Sha256.ofFile(data), data));
-        }
-        return sums;
+    private List<FrozenSite> sites() {
+        return Listing.all(path).stream()
+                .filter(entry -> Files.isDirectory(entry) && !Listing.isHidden(entry))
+                .map(FrozenSite::new)
+                .toList();
     }
 
-    /** If the original is a link itself, its data file may be beside it and not beside its target. */
-    static Path targetOf(Path original) throws IOException {
-        return original.toAbsolutePath().getParent().toRealPath().resolve(original.getFileName());
+    private static FileList listWithProgress(FrozenSite site) {
+        int total = site.list(Sha256::ofFile).size();
+        var checked = new AtomicLong();
+        return site.list(file -> {
+            Progress.report("files checked", checked.incrementAndGet(), total);
+            return Sha256.ofFile(file);
+        });
     }
 
     /**
-     * Opens the folder of a run.
+     * Points the run to the same files below another folder. Nothing changes until every file has been found with its checksum,
+     * and repeating an interrupted move completes it.
      *
-     * @throws CodedException ADG-711 if a file is missing or has changed
+     * @throws CodedException ADG-711 if a file is not there
      */
-    static DatasetFolder open(Path folder) {
-        try {
-            List<Checksum> sums = Checksum.readAll(folder);
-            long checked = 0;
-            for (Checksum sum : sums) {
-                requireUnchanged(folder.resolve(sum.file()), sum.sha256());
-                Progress.report("files checked", ++checked, sums.size());
-            }
-        } catch (IOException e) {
-            throw new CodedException(
-                    ErrorCode.RUN_DATA_CHANGED,
-                    "The run's images cannot be read in " + folder + ": " + FileErrors.reason(e) + ".",
-                    e);
+    void follow(Path moved) throws IOException {
+        if (LinkedData.isOne(path)) {
+            LinkedData.follow(path, moved);
+            return;
         }
-        return DatasetFolder.open(folder);
+        Map<FrozenSite, FileList> lists = new LinkedHashMap<>();
+        for (FrozenSite site : sites()) {
+            FileList before = listWithProgress(site);
+            Path below = moved.resolve(before.folder().getFileName());
+            FileList after = before.movedTo(Files.isDirectory(below) ? below : moved);
+            List<String> changes = after.changes();
+            if (!changes.isEmpty()) {
+                throw new CodedException(
+                        ErrorCode.RUN_DATA_CHANGED,
+                        after.folder() + " has no unchanged copy of the files in " + before.folder() + ": "
+                                + Listing.some(changes)
+                                + ". Set --data to the folder with which the run began, wherever it is now, or start a new run.");
+            }
+            lists.put(site, after);
+        }
+        for (Map.Entry<FrozenSite, FileList> list : lists.entrySet()) {
+            list.getKey().write(list.getValue());
+        }
     }
 
-    /** Describes how the user's folder differs from the data with which a run began, in whole sentences. */
-    static List<String> changes(Path original, RunFolder run) {
+    /** Describes how the user's folder differs from the data with which the run began, in whole sentences. */
+    List<String> changes(Path original) {
         try {
             Map<String, SiteFolder> before = new TreeMap<>();
-            open(run.data()).sites().forEach(site -> before.put(site.name(), site));
+            open().sites().forEach(site -> before.put(site.name(), site));
             List<String> changes = new ArrayList<>();
             for (SiteFolder site : DatasetFolder.open(original).sites()) {
                 SiteFolder earlier = before.remove(site.name());
@@ -178,7 +145,7 @@ final class RunData {
         return isNamedAlike ? Optional.empty() : Optional.of("has other names for its classes or channels");
     }
 
-    /** The split and the declared patient of each case, by its name in the run's folder. */
+    /** The split and the declared patient of each case, by its name. */
     private static Map<String, String> assignments(SiteFolder site) {
         return site.cases().stream()
                 .collect(Collectors.toMap(
@@ -186,24 +153,8 @@ final class RunData {
                         files -> files.split() + files.declaredPatient().orElse("")));
     }
 
-    /** A manifest may name an image in a subfolder of images/; labels are matched by file name only. */
+    /** The name without any subfolder of images/, which {@link LinkedData} does not keep. */
     private static String nameOf(CaseFiles files) {
         return Path.of(files.name()).getFileName().toString();
-    }
-
-    private static void requireUnchanged(Path file, String sum) throws IOException {
-        String problem;
-        try {
-            problem = Sha256.ofFile(file).equals(sum) ? "" : " has changed";
-        } catch (NoSuchFileException e) {
-            problem = " has been removed";
-        }
-        if (!problem.isEmpty()) {
-            Path original = Files.isSymbolicLink(file) ? Files.readSymbolicLink(file) : file;
-            throw new CodedException(
-                    ErrorCode.RUN_DATA_CHANGED,
-                    "File " + original + problem
-                            + " since the run started. Restore it, resume with the --data to which it has moved, or start a new run.");
-        }
     }
 }

@@ -1,7 +1,5 @@
 package org.asyndgan.cli.plan;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
@@ -18,6 +16,7 @@ import org.asyndgan.base.FileErrors;
 import org.asyndgan.base.FolderTree;
 import org.asyndgan.base.LockFile;
 import org.asyndgan.base.PrivateFiles;
+import org.asyndgan.base.format.Json;
 import org.asyndgan.base.format.Migrations;
 import org.asyndgan.base.format.StoredFormat;
 import org.asyndgan.kafka.log.LinkSettings;
@@ -27,6 +26,7 @@ import org.asyndgan.segmentation.algorithm.DatasetValidation;
 import org.asyndgan.segmentation.algorithm.RoundResult;
 import org.asyndgan.segmentation.worker.SegmentationTrainer;
 import org.asyndgan.unet.ModelFiles;
+import tools.jackson.core.JacksonException;
 
 /**
  * The folder of a run on this machine: settings, data, the broker's log, the workers' state and logs, and the report.
@@ -36,7 +36,6 @@ import org.asyndgan.unet.ModelFiles;
  */
 public record RunFolder(Path path) {
 
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final String LOCAL = "local.json";
     private static final String THREADS = "threads";
 
@@ -170,7 +169,7 @@ public record RunFolder(Path path) {
     }
 
     private void keep(LocalSettings local) {
-        write(LOCAL, StoredFormat.stated(JSON.valueToTree(local)).toPrettyString());
+        write(LOCAL, StoredFormat.stated(Json.MAPPER.valueToTree(local)).toPrettyString());
     }
 
     /** Reads {@code run.json}, or fails with ADG-130. */
@@ -186,8 +185,9 @@ public record RunFolder(Path path) {
     public LocalSettings local() {
         Path file = path.resolve(LOCAL);
         try {
-            return JSON.treeToValue(Migrations.unchanged(file, JSON.readTree(file.toFile())), LocalSettings.class);
-        } catch (IOException e) {
+            return Json.MAPPER.treeToValue(
+                    Migrations.unchanged(file, Json.MAPPER.readTree(Files.readAllBytes(file))), LocalSettings.class);
+        } catch (IOException | JacksonException e) {
             throw unreadable(file, e);
         }
     }
@@ -222,7 +222,7 @@ public record RunFolder(Path path) {
     public void followData(LocalSettings local) {
         if (!local.data().equals(local().data())) {
             try {
-                MovedData.follow(data(), Path.of(local.data()));
+                new RunData(data()).follow(Path.of(local.data()));
             } catch (IOException e) {
                 throw new CodedException(
                         ErrorCode.RUN_DATA_CHANGED,
@@ -237,7 +237,7 @@ public record RunFolder(Path path) {
     /** Returns a warning if the user's data folder is no longer what the run began with. */
     public Optional<String> dataChanges() {
         String original = local().data();
-        List<String> changes = RunData.changes(Path.of(original), this);
+        List<String> changes = new RunData(data()).changes(Path.of(original));
         return changes.isEmpty()
                 ? Optional.empty()
                 : Optional.of("Warning: " + original + " has changed since the run began. " + String.join(" ", changes)
@@ -347,6 +347,7 @@ public record RunFolder(Path path) {
                 .map(file -> RoundResult.read(file).validation());
     }
 
+    /** The frozen cases of the run, with one folder per site. */
     public Path data() {
         return path.resolve("data");
     }
@@ -374,7 +375,7 @@ public record RunFolder(Path path) {
     }
 
     private static CodedException unreadable(Path file, Exception cause) {
-        boolean isDamage = cause instanceof JsonProcessingException || cause instanceof IllegalArgumentException;
+        boolean isDamage = cause instanceof JacksonException || cause instanceof IllegalArgumentException;
         return new CodedException(
                 ErrorCode.NO_SUCH_RUN,
                 file + " cannot be read: " + (isDamage ? "it is cut off or damaged" : FileErrors.reason(cause))

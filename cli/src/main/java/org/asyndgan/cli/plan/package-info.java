@@ -1,7 +1,8 @@
 /**
  * Prepares a run on this machine before any process starts.
  *
- * <p>{@code RunFolder} holds its files and {@code LocalData} holds its images. {@code RunPlanner} chooses the settings
+ * <p>{@code RunFolder} holds its files, {@code RunData} its frozen cases, and {@code LocalData} their statistics and prepared images.
+ * {@code RunPlanner} chooses the settings
  * that were not given.
  */
 package org.asyndgan.cli.plan;

@@ -2,7 +2,6 @@ package org.asyndgan.cli.hospital;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.asyndgan.base.FloatTensor;
+import org.asyndgan.base.format.Json;
 import org.asyndgan.cli.TinyTraining;
 import org.asyndgan.cli.dataset.SyntheticFolder;
 import org.asyndgan.cli.dataset.TestSamples;
@@ -219,10 +219,10 @@ class EvaluateCommandTest {
 
         TinyTraining.succeed(evaluate(TestSamples.export(root, RUN, 3)));
 
-        assertThat(new ObjectMapper()
+        assertThat(Json.MAPPER
                         .readTree(root.resolve("out/report.json").toFile())
                         .get("scores"))
-                .extracting(uNet -> uNet.get("name").asText() + " " + uNet.get("samples"))
+                .extracting(uNet -> uNet.get("name").asString() + " " + uNet.get("samples"))
                 .containsExactly("synthetic 3", "own-mercy 5", "both-mercy 8");
         // containsSubsequence takes seconds on a text of this length.
         assertThat(Files.readString(root.resolve("out/report.html")).replaceAll("base64,[^\"]*", ""))

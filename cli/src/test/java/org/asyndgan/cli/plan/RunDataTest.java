@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.asyndgan.base.CodedException;
+import org.asyndgan.base.Sha256;
 import org.asyndgan.cli.TestVolume;
 import org.asyndgan.imaging.dataset.CaseFiles;
 import org.asyndgan.imaging.dataset.DatasetFolder;
@@ -60,12 +61,57 @@ class RunDataTest {
     }
 
     @Test
-    void keepsAColourTableWhoseNameHasCapitals() throws IOException {
+    void namesAChangedColourTable() throws IOException {
         Path colours = Files.writeString(folder.resolve("data/LabelMap.TXT"), "liver:1,1,1::");
-
         LocalData.of(settings, run, Plane.NONE);
+        assertThat(LocalData.of(settings, run, Plane.NONE).summary().classes().name(1))
+                .isEqualTo("liver");
 
-        assertThat(run.data().resolve("mercy/labelmap.txt")).hasSameTextualContentAs(colours);
+        assertChangeIsNamed(colours);
+    }
+
+    @Test
+    void aResumedRunIgnoresAChangedManifestAndClassNames() throws IOException {
+        List<SiteFolder> before = LocalData.of(settings, run, Plane.NONE).sites();
+        Files.writeString(folder.resolve("data/mercy/manifest.csv"), "file,split\n01,test\n02,train\n");
+        Files.writeString(folder.resolve("data/mercy/dataset.json"), "{\"labels\": {\"liver\": 1}}");
+
+        assertThat(LocalData.of(settings, run, Plane.NONE).sites()).isEqualTo(before);
+        assertThat(DatasetFolder.open(run.data()).sites()).isEqualTo(before);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "{}", "{\"folder\": 1, \"list\": {}}", "{\"folder\": \"/\", \"list\": {\"cas"})
+    void refusesADamagedList(String text) throws IOException {
+        LocalData.of(settings, run, Plane.NONE);
+        Files.writeString(run.data().resolve("mercy/file-list.json"), text);
+
+        assertThatThrownBy(() -> LocalData.of(settings, run, Plane.NONE))
+                .hasMessageContainingAll("file-list.json", "damaged", "ADG-711");
+    }
+
+    @Test
+    void aRunOfLinksOpensFollowsItsDataAndNamesAChangedFile() throws IOException {
+        var sums = new StringBuilder();
+        for (String file : List.of("images/01.png", "labels/01.png", "images/02.png", "labels/02.png")) {
+            Path link = run.data().resolve("mercy/" + file);
+            Files.createDirectories(link.getParent());
+            Files.createSymbolicLink(link, folder.resolve("data/mercy/" + file));
+            sums.append(Sha256.ofFile(link) + "  mercy/" + file + "\n");
+        }
+        Files.writeString(run.data().resolve("SHA256SUMS"), sums);
+        Files.writeString(
+                run.data().resolve("manifest.csv"), "file,site,split,patient\n01,mercy,TEST,\n02,mercy,TRAIN,\n");
+        run.keep(RunSettings.DEFAULT, settings);
+        Path moved = Files.move(folder.resolve("data"), folder.resolve("moved"));
+        settings = new LocalSettings(moved.toString(), List.of(), Scoring.ALL_REAL, Map.of());
+        assertThatThrownBy(() -> LocalData.of(settings, run, Plane.NONE))
+                .hasMessageContaining("01.png has been removed");
+
+        run.followData(settings);
+
+        assertThat(names(LocalData.of(settings, run, Plane.NONE), Split.TEST)).containsExactly("01");
+        assertChangeIsNamed(moved.resolve("mercy/labels/02.png"));
     }
 
     @Test
@@ -100,21 +146,21 @@ class RunDataTest {
         LocalData data = LocalData.of(settings, run, Plane.NONE);
 
         SiteFolder mercy = data.sites().get(0);
-        assertThat(RunData.changes(Path.of(settings.data()), run)).isEmpty();
-        assertThat(mercy.cases()).extracting(CaseFiles::name).containsExactly("01", "02", "03");
+        assertThat(new RunData(run.data()).changes(Path.of(settings.data()))).isEmpty();
+        assertThat(mercy.cases()).extracting(CaseFiles::name).containsExactly("02", "03", "scanner/01");
         assertThat(mercy.cases())
                 .extracting(CaseFiles::split)
-                .containsExactly(Split.TRAIN, Split.VALIDATION, Split.TEST);
+                .containsExactly(Split.VALIDATION, Split.TEST, Split.TRAIN);
         assertThat(mercy.cases())
                 .extracting(index -> index.patient().orElseThrow())
-                .containsExactly("Roe, \"Jo\" J.", "Doe", "Poe");
+                .containsExactly("Doe", "Poe", "Roe, \"Jo\" J.");
         assertThat(data.load(mercy, RunSettings.DEFAULT.with("image.labels", List.of(0, 1)))
                         .trainSize())
                 .isEqualTo(1);
     }
 
     @Test
-    void idsThatLookLikeFormulasAreStoredAsTextAndReadBackUnchanged() throws IOException {
+    void idsThatLookLikeFormulasAreReadBackUnchanged() throws IOException {
         write("@x");
         Files.writeString(folder.resolve("data/mercy/manifest.csv"), """
                 file,patient,split
@@ -126,12 +172,11 @@ class RunDataTest {
 
         SiteFolder mercy = LocalData.of(settings, run, Plane.NONE).sites().getFirst();
 
-        assertThat(run.data().resolve("manifest.csv")).content().contains(",'=1+0\n", ",-3\n", "\n'@x,", ",'+49\n");
         assertThat(mercy.cases()).extracting(CaseFiles::name).containsExactly("01", "02", "03", "@x");
         assertThat(mercy.cases())
                 .extracting(files -> files.patient().orElseThrow())
                 .containsExactly("=1+0", "-3", "'-4", "+49");
-        assertThat(RunData.changes(Path.of(settings.data()), run)).isEmpty();
+        assertThat(new RunData(run.data()).changes(Path.of(settings.data()))).isEmpty();
     }
 
     @Test
@@ -143,11 +188,11 @@ class RunDataTest {
         Files.copy(folder.resolve("data/mercy/images/04.png"), image, StandardCopyOption.REPLACE_EXISTING);
         assertThatThrownBy(() -> LocalData.of(settings, run, Plane.NONE))
                 .isInstanceOf(CodedException.class)
-                .hasMessageContainingAll(image + " has changed", "ADG-711");
+                .hasMessageContainingAll("images/03.png has changed", "ADG-711");
 
         Files.delete(image);
         assertThatThrownBy(() -> LocalData.of(settings, run, Plane.NONE))
-                .hasMessageContainingAll(image + " has been removed", "ADG-711");
+                .hasMessageContainingAll("images/03.png is missing", "ADG-711");
 
         Files.write(image, content);
         assertThat(LocalData.of(settings, run, Plane.NONE).summary().cases(Split.TEST))
@@ -191,16 +236,15 @@ class RunDataTest {
         run.keep(RunSettings.DEFAULT, settings);
         Path other = folder.resolve("other");
         var elsewhere = new LocalSettings(other.toString(), List.of(), Scoring.ALL_REAL, Map.of());
-        assertThatThrownBy(() -> run.followData(elsewhere)).hasMessageContainingAll("none of the run's", "ADG-711");
+        assertThatThrownBy(() -> run.followData(elsewhere)).hasMessageContainingAll("no unchanged copy", "ADG-711");
 
         Files.move(folder.resolve("data"), other);
         Files.writeString(other.resolve("mercy/labels/07.png"), "changed");
         assertThatThrownBy(() -> run.followData(elsewhere)).hasMessageContainingAll("labels/07.png", "ADG-711");
 
         assertThat(run.local()).isEqualTo(settings);
-        assertThat(Files.readSymbolicLink(run.data().resolve("mercy/images/01.png"))
-                        .toString())
-                .endsWith("/data/mercy/images/01.png");
+        assertThatThrownBy(() -> LocalData.of(settings, run, Plane.NONE))
+                .hasMessageContaining("Files in " + folder.resolve("data/mercy"));
     }
 
     @Test
@@ -270,10 +314,9 @@ class RunDataTest {
 
     private void assertChangeIsNamed(Path file) throws IOException {
         byte[] content = Files.readAllBytes(file);
-        Path real =
-                Files.write(file, Arrays.copyOf(content, content.length + 2)).toRealPath();
+        Files.write(file, Arrays.copyOf(content, content.length + 2));
         assertThatThrownBy(() -> LocalData.of(settings, run, Plane.NONE))
-                .hasMessageContainingAll(real + " has changed", "ADG-711");
+                .hasMessageContainingAll(file.getFileName() + " has changed", "ADG-711");
         Files.write(file, content);
     }
 
@@ -287,8 +330,8 @@ class RunDataTest {
                 DatasetFolder.open(Path.of(settings.data())).sites().get(0);
         SiteFolder kept = resumed.sites().get(0);
 
-        assertThat(RunData.changes(Path.of(settings.data()), run)).isEmpty();
-        assertThat(kept.cases()).hasSize(2).allMatch(files -> files.image().startsWith(run.data()));
+        assertThat(new RunData(run.data()).changes(Path.of(settings.data()))).isEmpty();
+        assertThat(kept.cases()).hasSize(2).allMatch(files -> files.image().startsWith(settings.data()));
         assertThat(resumed.load(kept, derived).fingerprint())
                 .isEqualTo(resumed.load(original, derived).fingerprint());
         return derived;

@@ -3,8 +3,6 @@ package org.asyndgan.cli.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.awt.image.BufferedImage;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import javax.imageio.ImageIO;
+import org.asyndgan.base.format.Json;
 import org.asyndgan.base.method.GuidanceScope;
 import org.asyndgan.imaging.dataset.DatasetFolder;
 import org.asyndgan.imaging.inspect.DataProfile;
@@ -30,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import tools.jackson.databind.node.ObjectNode;
 
 class RunPlannerTest {
 
@@ -193,7 +193,7 @@ class RunPlannerTest {
     @ParameterizedTest
     @CsvSource({"10, 800, 1000", "89, 2670, 1780", "200, 6000, 4000", "1000, 6000, 5000"})
     void theLengthsFollowThePatientsUpToACeiling(int patients, long draftSteps, long uNetSteps) {
-        ObjectMapper json = new ObjectMapper();
+        var json = Json.MAPPER;
         ObjectNode site = json.valueToTree(nuclei.sites().get("tissue"));
         site.put("patients", patients)
                 .put("completePatients", patients)

@@ -19,7 +19,6 @@ import org.asyndgan.base.Sha256;
 import org.asyndgan.discriminator.approval.AuditEntry;
 import org.asyndgan.discriminator.approval.AuditLog;
 import org.asyndgan.discriminator.approval.SiteDecisions;
-import org.asyndgan.imaging.dataset.CaseCache;
 import org.asyndgan.imaging.dataset.FileList;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.protocol.RunSettings;
@@ -40,13 +39,16 @@ final class ApprovedFiles {
 
     private final Path folder;
     private final Path data;
-    private final CaseCache cache;
+    private final StoredSplit split;
+    private final FileList.Checksums checksums;
     private final AuditLog log;
 
-    ApprovedFiles(Path data, CaseCache cache, AuditLog log) {
-        this.folder = folder(log);
+    /** Keeps the lists of the files in {@code data} in {@code folder}. */
+    ApprovedFiles(Path folder, Path data, StoredSplit split, FileList.Checksums checksums, AuditLog log) {
+        this.folder = folder;
         this.data = data;
-        this.cache = cache;
+        this.split = split;
+        this.checksums = checksums;
         this.log = log;
     }
 
@@ -63,7 +65,8 @@ final class ApprovedFiles {
     Optional<FileList> approvedFor(RunSettings run) {
         return log.history().approvedTerms(SiteDecisions.sha256(run)).flatMap(terms -> {
             try {
-                return Optional.of(FileList.fromJson(Files.readString(folder.resolve(fileName(terms))), data, cache));
+                return Optional.of(
+                        FileList.fromJson(Files.readString(folder.resolve(fileName(terms))), data, checksums));
             } catch (IOException e) {
                 LOG.warn("Cannot read the list of approved files run={} in={}", run.name(), folder);
                 return Optional.empty();
@@ -73,8 +76,7 @@ final class ApprovedFiles {
 
     /** Lists the data folder as it is now. Cases that a run has used keep their split. */
     FileList current() {
-        StoredSplit split = StoredSplit.in(log.file().getParent(), log.site());
-        return FileList.of(data, cache, split.heldOut());
+        return FileList.of(data, checksums, split.heldOut());
     }
 
     /** Returns the cases of a list, or throws ADG-511. */

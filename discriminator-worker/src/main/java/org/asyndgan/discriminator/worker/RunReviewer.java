@@ -11,6 +11,7 @@ import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.discriminator.algorithm.denoiser.DenoiserPlan;
 import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
+import org.asyndgan.discriminator.approval.AuditLog;
 import org.asyndgan.discriminator.approval.SiteDecisions;
 import org.asyndgan.discriminator.page.SiteView;
 import org.asyndgan.discriminator.worker.PolicyProperties.Approval;
@@ -78,7 +79,13 @@ final class RunReviewer implements ReviewedRuns.Reviewer {
         this.secret = secret;
         this.policy = policy;
         this.cache = cache;
-        this.files = new ApprovedFiles(Path.of(properties.data()), cache, decisions.log());
+        AuditLog log = decisions.log();
+        this.files = new ApprovedFiles(
+                ApprovedFiles.folder(log),
+                Path.of(properties.data()),
+                StoredSplit.in(log.file().getParent(), log.site()),
+                cache::checksum,
+                log);
         this.filter = new FileNameFilter(Path.of(properties.data()));
     }
 

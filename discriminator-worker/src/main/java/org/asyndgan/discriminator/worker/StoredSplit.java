@@ -2,8 +2,6 @@ package org.asyndgan.discriminator.worker;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.core.type.TypeReference;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,11 +15,14 @@ import java.util.TreeMap;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.PrivateFiles;
+import org.asyndgan.base.format.Json;
 import org.asyndgan.discriminator.algorithm.secret.KeyedRandom;
 import org.asyndgan.imaging.dataset.CaseFiles;
 import org.asyndgan.imaging.dataset.HeldOut;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.Split;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.type.TypeReference;
 
 /**
  * The split that each case of a site had at its first use, so that added patients move no other between training and
@@ -29,21 +30,22 @@ import org.asyndgan.imaging.dataset.Split;
  *
  * <p>The file names cases, so it is private, and a purge replaces it by hashes that are keyed with the site's secret.
  */
-public record StoredSplit(Path file) {
-
-    private static final ObjectMapper JSON = new ObjectMapper();
-    private static final String SUFFIX = ".split";
+public record StoredSplit(Path file, Path hashFile, Path secretFile) {
 
     /** The split in the state folder of a site's worker. */
     public static StoredSplit in(Path state, String site) {
-        return new StoredSplit(state.resolve("site-" + site + SUFFIX));
+        String stem = "site-" + site;
+        return new StoredSplit(
+                state.resolve(stem + ".split"),
+                state.resolve(stem + ".split-hashes"),
+                state.resolve(stem + SiteSecret.SUFFIX));
     }
 
     /** The split of those cases that are known, by their names. */
     public Map<String, Split> of(List<CaseFiles> cases) {
         Map<String, Split> known = new HashMap<>();
-        if (Files.exists(hashFile())) {
-            var key = new KeyedRandom(SiteSecret.read(secretFile()));
+        if (Files.exists(hashFile)) {
+            var key = new KeyedRandom(SiteSecret.read(secretFile));
             Map<String, Split> byHash = hashes(key);
             cases.forEach(files -> known.compute(files.name(), (name, _) -> byHash.get(hash(key, name))));
         }
@@ -71,25 +73,12 @@ public record StoredSplit(Path file) {
     void keepAsHashes() {
         Map<String, Split> byName = names();
         if (!byName.isEmpty()) {
-            var key = new KeyedRandom(SiteSecret.keptIn(secretFile()));
+            var key = new KeyedRandom(SiteSecret.keptIn(secretFile));
             // Sorted by hash, because the order of the names would help to guess them.
-            Map<String, Split> byHash = new TreeMap<>(Files.exists(hashFile()) ? hashes(key) : Map.of());
+            Map<String, Split> byHash = new TreeMap<>(Files.exists(hashFile) ? hashes(key) : Map.of());
             byName.forEach((name, split) -> byHash.put(hash(key, name), split));
-            write(hashFile(), new Hashes(hash(key, ""), byHash));
+            write(hashFile, new Hashes(hash(key, ""), byHash));
         }
-    }
-
-    Path hashFile() {
-        return sibling(".split-hashes");
-    }
-
-    private Path secretFile() {
-        return sibling(SiteSecret.SUFFIX);
-    }
-
-    private Path sibling(String suffix) {
-        String name = file.getFileName().toString();
-        return file.resolveSibling(name.substring(0, name.length() - SUFFIX.length()) + suffix);
     }
 
     private static String hash(KeyedRandom key, String name) {
@@ -101,11 +90,11 @@ public record StoredSplit(Path file) {
     }
 
     private Map<String, Split> hashes(KeyedRandom key) {
-        Hashes stored = read(hashFile(), new TypeReference<Hashes>() {});
+        Hashes stored = read(hashFile, new TypeReference<Hashes>() {});
         if (!stored.keyCheck().equals(hash(key, ""))) {
             throw unusable(
-                    hashFile(),
-                    "read, because it was hashed with another secret than " + secretFile()
+                    hashFile,
+                    "read, because it was hashed with another secret than " + secretFile
                             + ". Restore that secret, or delete the split and give each case its split in manifest.csv.",
                     null);
         }
@@ -114,21 +103,21 @@ public record StoredSplit(Path file) {
 
     private static <T> T read(Path path, TypeReference<T> type) {
         try {
-            return JSON.readValue(path.toFile(), type);
-        } catch (IOException e) {
+            return Json.MAPPER.readValue(path, type);
+        } catch (JacksonException e) {
             throw unusable(path, "read. Restore it, or delete it and give each case its split in manifest.csv.", e);
         }
     }
 
     private static void write(Path path, Object value) {
         try {
-            PrivateFiles.write(path, JSON.writeValueAsBytes(value));
+            PrivateFiles.write(path, Json.MAPPER.writeValueAsBytes(value));
         } catch (IOException e) {
             throw unusable(path, "written. Free disk space, or fix the folder's permissions.", e);
         }
     }
 
-    private static CodedException unusable(Path path, String what, IOException cause) {
+    private static CodedException unusable(Path path, String what, Exception cause) {
         return new CodedException(
                 ErrorCode.STATE_FOLDER_UNUSABLE, "The site's split in " + path + " cannot be " + what, cause);
     }

@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
+import org.asyndgan.base.Sha256;
 import org.asyndgan.discriminator.approval.AuditLog;
 import org.asyndgan.fixture.TinySites;
-import org.asyndgan.imaging.dataset.CaseCache;
 import org.asyndgan.imaging.dataset.CaseFiles;
 import org.asyndgan.imaging.dataset.HeldOut;
 import org.asyndgan.imaging.dataset.SiteFolder;
@@ -34,7 +34,7 @@ class StoredSplitTest {
     void noAddedPatientMovesAnotherBetweenTrainingAndTest(boolean purges) throws IOException {
         var log = new AuditLog(root, "mercy");
         Path data = root.resolve("data");
-        var files = new ApprovedFiles(data, new CaseCache(root.resolve("cache")), log);
+        var files = new ApprovedFiles(root.resolve("lists"), data, StoredSplit.in(root, "mercy"), Sha256::ofFile, log);
         var random = new SplittableRandom(1);
         Map<String, Split> before = Map.of();
 

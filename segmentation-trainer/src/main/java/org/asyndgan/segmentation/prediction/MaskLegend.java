@@ -1,6 +1,5 @@
 package org.asyndgan.segmentation.prediction;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,6 +9,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.format.Json;
 import org.asyndgan.imaging.dataset.ClassTable;
 import org.asyndgan.imaging.inspect.LabelLegend;
 
@@ -48,7 +48,7 @@ public record MaskLegend(ClassTable classes, LabelLegend legend) {
         }
     }
 
-    byte[] json() throws IOException {
-        return new ObjectMapper().writerWithDefaultPrettyPrinter().writeValueAsBytes(Map.of("labels", names()));
+    byte[] json() {
+        return Json.MAPPER.writerWithDefaultPrettyPrinter().writeValueAsBytes(Map.of("labels", names()));
     }
 }

@@ -1,8 +1,6 @@
 package org.asyndgan.imaging.dataset;
 
 import com.fasterxml.jackson.annotation.JsonAutoDetect;
-import com.fasterxml.jackson.annotation.PropertyAccessor;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -16,15 +14,22 @@ import java.util.Set;
 import java.util.zip.CRC32C;
 import java.util.zip.CheckedOutputStream;
 import org.asyndgan.base.PrivateFiles;
+import org.asyndgan.base.format.Json;
 import org.asyndgan.imaging.image.BodyCoverage;
+import tools.jackson.databind.MapperFeature;
+import tools.jackson.databind.json.JsonMapper;
 
 /** The file of one case in a {@link CaseCache}: its slices, an index in JSON, the index's length, and a CRC-32C of all that. */
 record CacheEntry(Path path) {
 
     private static final int TRAILER_BYTES = 2 * Integer.BYTES;
-    private static final ObjectMapper JSON = new ObjectMapper()
-            .setVisibility(PropertyAccessor.IS_GETTER, JsonAutoDetect.Visibility.NONE)
-            .setVisibility(PropertyAccessor.FIELD, JsonAutoDetect.Visibility.ANY);
+    /** A survey's facts need not be records, so they are stored field by field. */
+    private static final JsonMapper JSON = Json.MAPPER
+            .rebuild()
+            .changeDefaultVisibility(visible -> visible.withIsGetterVisibility(JsonAutoDetect.Visibility.NONE)
+                    .withFieldVisibility(JsonAutoDetect.Visibility.ANY))
+            .enable(MapperFeature.ALLOW_FINAL_FIELDS_AS_MUTATORS)
+            .build();
 
     /** Writes the file, with one slice in memory at a time. */
     void write(PreparedCase prepared, double sliceSpacing, Object facts) throws IOException {
@@ -101,7 +106,7 @@ record CacheEntry(Path path) {
             BodyCoverage coverage,
             String facts) {
 
-        <F> F factsAs(Class<F> type) throws IOException {
+        <F> F factsAs(Class<F> type) {
             return JSON.readValue(facts, type);
         }
     }

@@ -32,6 +32,7 @@ import org.asyndgan.base.Progress;
 import org.asyndgan.base.Sha256;
 import org.asyndgan.imaging.image.Resize;
 import org.asyndgan.imaging.volume.VolumeFiles;
+import tools.jackson.core.JacksonException;
 
 /**
  * Keeps a site's prepared cases on disk, so that they need no heap and are prepared only once. It holds real images.
@@ -129,7 +130,7 @@ public final class CaseCache {
             CacheEntry.Index index = entry.index();
             survey.consumer().accept(file, index.factsAs(survey.type()));
             return entry.open(index, file);
-        } catch (IOException e) {
+        } catch (IOException | JacksonException e) {
             throw unusable(root, e);
         }
     }
@@ -164,7 +165,7 @@ public final class CaseCache {
     }
 
     /** Returns the SHA-256 of a file, which is read again only if it has changed. */
-    String checksum(Path file) throws IOException {
+    public String checksum(Path file) throws IOException {
         return hashes.get(file);
     }
 
@@ -281,7 +282,7 @@ public final class CaseCache {
         return Sha256.hex(Arrays.toString(parts).getBytes(StandardCharsets.UTF_8));
     }
 
-    static CodedException unusable(Path folder, IOException e) {
+    static CodedException unusable(Path folder, Exception e) {
         return new CodedException(
                 ErrorCode.CACHE_UNUSABLE,
                 "The image cache in " + folder + " cannot be used: " + FileErrors.reason(e)

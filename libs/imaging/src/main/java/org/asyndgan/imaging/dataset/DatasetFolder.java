@@ -195,6 +195,10 @@ public record DatasetFolder(Path root, List<SiteFolder> sites, List<String> skip
     }
 
     static boolean hasSiteLayout(Path folder) {
+        return hasImageFolders(folder) || FrozenSite.isOne(folder);
+    }
+
+    static boolean hasImageFolders(Path folder) {
         return Files.isDirectory(folder.resolve("images"))
                 || Files.isDirectory(folder.resolve("labels"))
                 || NnUnet.isOne(folder);
@@ -216,6 +220,7 @@ public record DatasetFolder(Path root, List<SiteFolder> sites, List<String> skip
 
     private static boolean isSite(Path folder) {
         return NnUnet.isOne(folder)
+                || FrozenSite.isOne(folder)
                 || (Files.isDirectory(folder.resolve("images")) && Files.isDirectory(folder.resolve("labels")));
     }
 

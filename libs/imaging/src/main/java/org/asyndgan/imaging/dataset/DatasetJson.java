@@ -1,11 +1,5 @@
 package org.asyndgan.imaging.dataset;
 
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.SerializationFeature;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,9 +13,13 @@ import java.util.stream.Stream;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FileErrors;
 import org.asyndgan.base.TextFile;
+import org.asyndgan.base.format.Json;
 import org.asyndgan.imaging.volume.LabelRounding;
 import org.asyndgan.imaging.volume.Listing;
 import org.asyndgan.imaging.volume.Slices;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.SerializationFeature;
 
 /**
  * The {@code dataset.json} of an nnU-Net v2 data set or of a Medical Segmentation Decathlon task.
@@ -39,11 +37,6 @@ public record DatasetJson(
 
     public static final String FILE_NAME = "dataset.json";
     public static final DatasetJson NONE = new DatasetJson(Map.of(), Map.of());
-
-    private static final ObjectMapper JSON = new ObjectMapper()
-            .enable(JsonParser.Feature.STRICT_DUPLICATE_DETECTION)
-            .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
-            .enable(SerializationFeature.INDENT_OUTPUT, SerializationFeature.WRITE_SINGLE_ELEM_ARRAYS_UNWRAPPED);
 
     public DatasetJson {
         channelNames = Collections.unmodifiableMap(new TreeMap<>(channelNames));
@@ -81,7 +74,7 @@ public record DatasetJson(
 
     private static DatasetJson read(Path file) {
         try {
-            JsonNode root = JSON.readTree(TextFile.read(file));
+            JsonNode root = Json.MAPPER.readTree(TextFile.read(file));
             if (!root.isObject() || root.isEmpty()) {
                 throw new IllegalArgumentException(root.isEmpty() ? "it is empty" : "it is a list");
             }
@@ -90,7 +83,7 @@ public record DatasetJson(
                 return NONE;
             }
             JsonNode byIndex = root.path(Slices.BY_INDEX);
-            if (!byIndex.isMissingNode() && !byIndex.asText().matches("true|false")) {
+            if (!byIndex.isMissingNode() && !byIndex.asString("").matches("true|false")) {
                 throw new IllegalArgumentException(Slices.BY_INDEX + " must be true or false");
             }
             boolean isDecathlon = !root.has("channel_names") && root.has("modality");
@@ -98,8 +91,8 @@ public record DatasetJson(
                     channels(root.path(isDecathlon ? "modality" : "channel_names")),
                     labels(root.path("labels")),
                     false,
-                    byIndex.asBoolean());
-        } catch (JsonProcessingException | RuntimeException e) {
+                    byIndex.asString("").equals("true"));
+        } catch (RuntimeException e) {
             throw new DatasetException(
                     ErrorCode.DATASET_JSON_INVALID,
                     file + " is not a valid dataset.json: "
@@ -113,7 +106,7 @@ public record DatasetJson(
     }
 
     private static String reason(Exception e) {
-        return e instanceof JsonProcessingException syntax && syntax.getLocation() != null
+        return e instanceof JacksonException syntax && syntax.getLocation() != null
                 ? "line " + syntax.getLocation().getLineNr() + ", column "
                         + syntax.getLocation().getColumnNr() + ": " + syntax.getOriginalMessage()
                 : String.valueOf(e.getMessage()).lines().findFirst().orElse("");
@@ -138,20 +131,20 @@ public record DatasetJson(
     /** StyleGAN has a file of the same name, whose labels are pairs of a file and a class. */
     private static boolean isOfNnUnet(JsonNode root) {
         return root.path("labels").isObject()
-                || root.path("labels").path(0).isTextual()
+                || root.path("labels").path(0).isString()
                 || Stream.of("channel_names", "modality", Slices.BY_INDEX).anyMatch(root::has);
     }
 
     /** Reads values by name, or the Decathlon's names by value. */
     private static Map<String, List<Integer>> labels(JsonNode node) {
-        if (node.isTextual() || (node.isArray() && !node.isEmpty())) {
+        if (node.isString() || (node.isArray() && !node.isEmpty())) {
             throw new IllegalArgumentException("its labels have no values");
         }
         Map<String, List<Integer>> labels = new LinkedHashMap<>();
         for (Map.Entry<String, JsonNode> label : node.properties()) {
             boolean isByValue =
-                    label.getKey().matches("\\d+") && label.getValue().isTextual();
-            String name = isByValue ? label.getValue().asText() : label.getKey();
+                    label.getKey().matches("\\d+") && label.getValue().isString();
+            String name = isByValue ? label.getValue().asString("") : label.getKey();
             List<Integer> values =
                     isByValue ? List.of(Integer.valueOf(label.getKey())) : values(name, label.getValue());
             if (labels.put(name, values) != null) {
@@ -164,10 +157,11 @@ public record DatasetJson(
     private static List<Integer> values(String name, JsonNode node) {
         List<Integer> values = new ArrayList<>();
         for (JsonNode value : node.isArray() ? node : List.of(node)) {
-            if (!value.asText().matches("(-1|\\d{1,5})(\\.0)?")) {
+            if (!value.asString("").matches("(-1|\\d{1,5})(\\.0)?")) {
                 throw new IllegalArgumentException("the label " + name + " has the value " + value);
             }
-            values.add(value.asInt() == -1 ? LabelRounding.MINUS_ONE : value.asInt());
+            int number = (int) Double.parseDouble(value.asString(""));
+            values.add(number == -1 ? LabelRounding.MINUS_ONE : number);
         }
         return values;
     }
@@ -180,11 +174,11 @@ public record DatasetJson(
         for (JsonNode value : node.isValueNode() ? List.of(node) : node) {
             int index = names.size();
             if (isNumbered && value.isValueNode()) {
-                names.put(Integer.valueOf(keys.get(index)), value.asText(""));
+                names.put(Integer.valueOf(keys.get(index)), value.asString(""));
             } else if (node.isObject() && value.isInt()) {
                 names.put(value.asInt(), keys.get(index));
-            } else if (value.isTextual()) {
-                names.put(index, value.asText());
+            } else if (value.isString()) {
+                names.put(index, value.asString(""));
             }
             if (names.size() == index) {
                 throw new IllegalArgumentException("the channel " + value + " lacks a name or a number of its own");
@@ -240,6 +234,11 @@ public record DatasetJson(
             // The default reader ignores orientation, so files stored in another axis order would not match.
             root.put("overwrite_image_reader_writer", "NibabelIOWithReorient");
         }
-        Files.write(folder.resolve(FILE_NAME), JSON.writeValueAsBytes(root));
+        Files.write(
+                folder.resolve(FILE_NAME),
+                Json.MAPPER
+                        .writerWithDefaultPrettyPrinter()
+                        .with(SerializationFeature.WRITE_SINGLE_ELEM_ARRAYS_UNWRAPPED)
+                        .writeValueAsBytes(root));
     }
 }

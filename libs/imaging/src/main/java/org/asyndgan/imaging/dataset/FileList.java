@@ -1,9 +1,6 @@
 package org.asyndgan.imaging.dataset;
 
 import com.fasterxml.jackson.annotation.JsonAutoDetect;
-import com.fasterxml.jackson.annotation.PropertyAccessor;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -23,6 +20,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.asyndgan.base.CodedException;
@@ -31,40 +29,66 @@ import org.asyndgan.base.FileErrors;
 import org.asyndgan.base.FolderTree;
 import org.asyndgan.base.Progress;
 import org.asyndgan.base.Sha256;
+import org.asyndgan.base.format.Json;
 import org.asyndgan.imaging.volume.Listing;
 import org.asyndgan.imaging.volume.VolumeFiles;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * The cases of a site's folder at one moment, with their split, their patients and the SHA-256 of each file.
  *
- * <p>The list yields the same cases later without scanning the folder again, so added files can neither change the
- * result nor cause an error. It names patients' files, so it never leaves the site. Not thread-safe.
+ * <p>This is the one way in which data is frozen: a site's approval names such a list, and a local run keeps one per site in a
+ * {@link FrozenSite}. The list yields the same cases later without scanning the folder again, so added files can neither change
+ * the result nor cause an error. It names patients' files, so it never leaves the site.
  */
 public final class FileList {
 
-    private static final ObjectMapper JSON = new ObjectMapper()
-            .setVisibility(PropertyAccessor.IS_GETTER, JsonAutoDetect.Visibility.NONE)
-            .setVisibility(PropertyAccessor.FIELD, JsonAutoDetect.Visibility.ANY);
+    private static final JsonMapper JSON = Json.MAPPER
+            .rebuild()
+            .changeDefaultVisibility(visible -> visible.withIsGetterVisibility(JsonAutoDetect.Visibility.NONE))
+            .build();
 
     private final Path folder;
-    private final CaseCache cache;
+    private final Checksums checksums;
     private final Content content;
 
-    private FileList(Path folder, CaseCache cache, Content content) {
+    private FileList(Path folder, Checksums checksums, Content content) {
         this.folder = folder;
-        this.cache = cache;
+        this.checksums = checksums;
         this.content = content;
     }
 
     /**
-     * Lists a site's folder as it is now.
+     * Lists a site's folder as it is now. A later change to a case's row in the manifest, or to {@code dataset.json}, counts
+     * among the {@link #changes}, because that is how staff withdraw a patient.
      *
-     * @param cache remembers the checksums, so that an unchanged file is read only once
      * @throws DatasetException as {@link SiteFolder#open}, or ADG-206 if a file cannot be read
      */
-    public static FileList of(Path folder, CaseCache cache, HeldOut heldOut) {
+    public static FileList of(Path folder, Checksums checksums, HeldOut heldOut) {
+        if (FrozenSite.isOne(folder)) {
+            FileList frozen = new FrozenSite(folder).list(checksums);
+            return frozen.withCurrentChecksums(frozen.content.cases());
+        }
         SiteFolder site = SiteFolder.open(folder, heldOut);
-        Map<String, Manifest.Row> rows = manifestRows(folder);
+        return of(site, checksums, manifestRows(folder), DatasetJson.asWritten(folder), site.description());
+    }
+
+    /** Lists cases whose split, patients and classes are settled, so that only a change to their own files counts. */
+    static FileList ofSettled(SiteFolder site) {
+        DatasetJson own = site.description();
+        var settled =
+                new DatasetJson(own.channelNames(), own.labels(), /* isInferred= */ false, own.matchesLabelsByIndex());
+        return of(site, Sha256::ofFile, Map.of(), DatasetJson.NONE, settled);
+    }
+
+    private static FileList of(
+            SiteFolder site,
+            Checksums checksums,
+            Map<String, Manifest.Row> rows,
+            DatasetJson declared,
+            DatasetJson description) {
+        Path folder = site.path();
         List<Case> cases = new ArrayList<>();
         for (CaseFiles files : site.cases()) {
             SortedMap<Integer, String> images = new TreeMap<>();
@@ -81,29 +105,47 @@ public final class FileList {
                     rowOf(files.name(), images, rows)
                             .map(Manifest.Row::assignment)
                             .orElse(""),
-                    checksums(folder, cache, entries)));
+                    checksumsOf(folder, checksums, entries)));
             Progress.report("cases listed", cases.size(), site.cases().size());
         }
-        var colours = checksums(folder, cache, ColourTable.file(folder).stream().toList());
+        var colours =
+                checksumsOf(folder, checksums, ColourTable.file(folder).stream().toList());
         SortedSet<String> unused = presentFiles(folder);
         cases.forEach(one -> unused.removeAll(one.checksums().keySet()));
-        var content =
-                new Content(site.name(), cases, DatasetJson.asWritten(folder), site.description(), colours, unused);
-        return new FileList(folder, cache, content);
+        return new FileList(folder, checksums, new Content(site.name(), cases, declared, description, colours, unused));
     }
 
-    /** Reads what {@link #toJson} has written. The folder may have moved since. */
-    public static FileList fromJson(String json, Path folder, CaseCache cache) throws IOException {
-        return new FileList(folder, cache, JSON.readValue(json, Content.class));
-    }
-
-    /** Equal lists have equal texts. */
-    public String toJson() {
+    /**
+     * Reads what {@link #toJson} has written. The folder may have moved since.
+     *
+     * @throws IOException if the text is damaged
+     */
+    public static FileList fromJson(String json, Path folder, Checksums checksums) throws IOException {
+        Path files = FrozenSite.isOne(folder) ? new FrozenSite(folder).list(checksums).folder : folder;
         try {
-            return JSON.writeValueAsString(content);
-        } catch (JsonProcessingException e) {
-            throw new UncheckedIOException(e);
+            Content content = JSON.readValue(json, Content.class);
+            if (content != null) {
+                return new FileList(files, checksums, content);
+            }
+        } catch (JacksonException _) {
+            // Jackson's message may quote a patient's name.
         }
+        throw new IOException("the list of files is cut off or damaged");
+    }
+
+    /** Equal lists have equal texts, in every release, because an approval names the hash of this text. */
+    public String toJson() {
+        return JSON.writeValueAsString(content);
+    }
+
+    /** The folder that holds the listed files. */
+    public Path folder() {
+        return folder;
+    }
+
+    /** Returns the same list for a folder that has moved. Only its {@link #changes} tell whether the files are there. */
+    public FileList movedTo(Path other) {
+        return new FileList(other, checksums, content);
     }
 
     /**
@@ -120,7 +162,7 @@ public final class FileList {
                 images.put(image.getKey(), withoutAdditions(image.getValue(), one, links));
             }
             cases.add(new CaseFiles(
-                    new ScanFiles(one.name(), images, content.declared().channelNames()),
+                    new ScanFiles(one.name(), images, content.description().channelNames()),
                     withoutAdditions(one.label(), one, links),
                     one.split(),
                     one.patient().isEmpty() ? Map.of() : Map.of("patient", one.patient()),
@@ -140,21 +182,27 @@ public final class FileList {
         if (listed.size() == present.size()) {
             return original;
         }
-        String key = Sha256.hex((entry + one.checksums()).getBytes(StandardCharsets.UTF_8));
-        Path copy = links.resolve(key).resolve(original.getFileName());
-        FolderTree.remove(copy);
-        Files.createDirectories(copy);
-        for (Path file : listed) {
-            Files.createSymbolicLink(copy.resolve(file.getFileName()), file.toAbsolutePath());
+        List<Path> targets = listed.stream().map(Path::toAbsolutePath).toList();
+        Path copy = links.resolve(Sha256.hex((entry + targets).getBytes(StandardCharsets.UTF_8)))
+                .resolve(original.getFileName());
+        // Existing links stay, because another thread may be reading through them.
+        if (Files.notExists(copy)) {
+            FolderTree.write(copy, fresh -> {
+                Files.createDirectory(fresh);
+                for (Path file : targets) {
+                    Files.createSymbolicLink(fresh.resolve(file.getFileName()), file);
+                }
+            });
         }
         return copy;
     }
 
     /** Describes each listed file or manifest row that is missing or has changed, in one line with its name. */
     public List<String> changes() {
-        List<String> changes = new ArrayList<>(changesOf(content.colours()));
-        content.cases().forEach(one -> changes.addAll(changesOf(one.checksums())));
+        List<String> changes = new ArrayList<>();
+        content.cases().forEach(one -> changes.addAll(changesOf(one.checksums(), this::resolve)));
         try {
+            changes.addAll(changesOf(content.colours(), this::colourFile));
             Map<String, Manifest.Row> rows = currentRows();
             content.cases().stream()
                     .filter(one -> !hasRow(one, rows))
@@ -170,14 +218,14 @@ public final class FileList {
         return changes;
     }
 
-    private List<String> changesOf(Map<String, String> checksums) {
+    private List<String> changesOf(Map<String, String> listed, Function<String, Path> location) {
         List<String> changes = new ArrayList<>();
-        checksums.forEach((file, checksum) -> {
+        listed.forEach((file, checksum) -> {
             try {
-                if (!cache.checksum(resolve(file)).equals(checksum)) {
+                if (!checksums.of(location.apply(file)).equals(checksum)) {
                     changes.add(file + " has changed");
                 }
-            } catch (NoSuchFileException e) {
+            } catch (NoSuchFileException _) {
                 changes.add(file + " is missing");
             } catch (IOException e) {
                 changes.add(file + " cannot be read: " + FileErrors.reason(e));
@@ -197,27 +245,49 @@ public final class FileList {
         Map<String, Manifest.Row> rows = currentRows();
         List<Case> cases = new ArrayList<>();
         for (Case one : content.cases()) {
-            List<Path> files =
-                    one.checksums().keySet().stream().map(this::resolve).toList();
             if (hasRow(one, rows)
-                    && files.stream()
+                    && paths(one).stream()
                             .allMatch(
                                     file -> Files.exists(file) && Watermark.originOf(file) == Watermark.Origin.USER)) {
-                cases.add(one.with(checksums(folder, cache, files)));
+                cases.add(one);
             } else if (one.split() == Split.TRAIN) {
                 return Optional.empty();
             }
         }
+        return Optional.of(withCurrentChecksums(cases));
+    }
+
+    private FileList withCurrentChecksums(List<Case> kept) {
+        List<Case> cases = kept.stream()
+                .map(one -> one.with(checksumsOf(folder, checksums, paths(one))))
+                .toList();
         List<Path> colours =
-                content.colours().keySet().stream().map(this::resolve).toList();
+                content.colours().keySet().stream().map(this::colourFile).toList();
         var next = new Content(
                 content.site(),
                 cases,
                 content.declared(),
                 content.description(),
-                checksums(folder, cache, colours),
+                checksumsOf(folder, checksums, colours),
                 content.unused());
-        return Optional.of(new FileList(folder, cache, next));
+        return new FileList(folder, checksums, next);
+    }
+
+    private List<Path> paths(Case one) {
+        return one.checksums().keySet().stream().map(this::resolve).toList();
+    }
+
+    /** The table that is read now. One above the folder is listed by its absolute path, which a move changes. */
+    private Path colourFile(String listed) {
+        return ColourTable.file(folder).orElseGet(() -> resolve(listed));
+    }
+
+    /** The number of listed files. */
+    public int size() {
+        return content.colours().size()
+                + content.cases().stream()
+                        .mapToInt(one -> one.checksums().size())
+                        .sum();
     }
 
     /** Counts the files that have appeared in the image and label folders since the list was made. */
@@ -271,13 +341,14 @@ public final class FileList {
                 .findFirst();
     }
 
-    private static SortedMap<String, String> checksums(Path folder, CaseCache cache, List<Path> entries) {
-        SortedMap<String, String> checksums = new TreeMap<>();
+    private static SortedMap<String, String> checksumsOf(Path folder, Checksums checksums, List<Path> entries) {
+        SortedMap<String, String> byFile = new TreeMap<>();
         for (Path file :
                 entries.stream().flatMap(entry -> filesOf(entry).stream()).toList()) {
             try {
-                for (Path part : List.of(file, VolumeFiles.dataFile(file).orElse(file))) {
-                    checksums.put(relative(folder, part), cache.checksum(part));
+                for (Path part : Stream.concat(Stream.of(file), VolumeFiles.dataFile(file).stream())
+                        .toList()) {
+                    byFile.put(relative(folder, part), checksums.of(part));
                 }
             } catch (IOException e) {
                 throw new DatasetException(
@@ -287,7 +358,7 @@ public final class FileList {
                         e);
             }
         }
-        return checksums;
+        return byFile;
     }
 
     /** The entry itself, or the visible files of a folder. */
@@ -352,10 +423,17 @@ public final class FileList {
         return folder.resolve(file);
     }
 
+    /** Computes the SHA-256 of a file, or remembers that of an unchanged one. */
+    @FunctionalInterface
+    public interface Checksums {
+
+        String of(Path file) throws IOException;
+    }
+
     /**
      * The part of a list that is saved.
      *
-     * @param declared the content of dataset.json
+     * @param declared the content of dataset.json; none if it may change
      * @param description the same with the classes that were inferred from the files
      * @param colours the checksum of labelmap.txt, if there is one
      * @param unused the files that were present but belonged to no case

@@ -107,8 +107,8 @@ final class Manifest {
     }
 
     /**
-     * Whether {@code train} has written the manifest, beside the checksums of a run's own copy of the data. That copy
-     * was checked when the run began, and nobody can correct it.
+     * Whether {@code train} of format 1 or 2 has written the manifest, beside the checksums of a run's links to the data. Those
+     * were checked when the run began, and nobody can correct them.
      */
     boolean isOfRun() {
         return header.equals(List.of(FILE, SITE, SPLIT, PATIENT))

@@ -13,7 +13,7 @@ import org.asyndgan.base.ErrorCode;
 import org.asyndgan.imaging.volume.Listing;
 
 /**
- * One site's folder: {@code images/NAME.ext} and {@code labels/NAME.ext}, or the {@link NnUnet} layout.
+ * One site's folder: {@code images/NAME.ext} and {@code labels/NAME.ext}, the {@link NnUnet} layout, or a {@link FrozenSite}.
  *
  * <p>A {@code manifest.csv} in the folder or its parent selects the images and defines the split. Otherwise nnU-Net's
  * test folders or {@link HeldOut} define it.
@@ -57,6 +57,9 @@ public record SiteFolder(
     /** Like {@link #open(Path)}; {@code heldOut} selects the test cases if the folder does not. */
     public static SiteFolder open(Path folder, HeldOut heldOut) {
         DatasetFolder.requireFolder(folder);
+        if (FrozenSite.isOne(folder)) {
+            return new FrozenSite(folder).open();
+        }
         Path called = folder.toAbsolutePath().normalize().getFileName();
         if (called == null) {
             throw new DatasetException(
@@ -67,11 +70,6 @@ public record SiteFolder(
         }
         DatasetFolder.requireExpectedCase(folder);
         return new SiteScanner(folder, ManifestFiles.ofSite(folder)).scan(Listing.name(called), heldOut);
-    }
-
-    /** The {@code labelmap.txt} in or above a site's folder. */
-    public static Optional<Path> colourFile(Path folder) {
-        return ColourTable.file(folder);
     }
 
     public SiteFolder with(LabelMapping mapping) {

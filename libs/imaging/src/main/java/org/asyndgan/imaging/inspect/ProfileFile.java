@@ -2,11 +2,6 @@ package org.asyndgan.imaging.inspect;
 
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.StreamReadFeature;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.exc.ValueInstantiationException;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -20,23 +15,25 @@ import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FileErrors;
 import org.asyndgan.base.TextFile;
+import org.asyndgan.base.format.Json;
 import org.asyndgan.base.format.Migrations;
 import org.asyndgan.base.format.StoredFormat;
 import org.asyndgan.imaging.dataset.DatasetException;
 import org.asyndgan.imaging.dataset.SiteName;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.exc.ValueInstantiationException;
+import tools.jackson.databind.json.JsonMapper;
 
 /** A {@link SiteProfile} as JSON, in a file named after its site. Parsing is strict, because the file is untrusted. */
 public final class ProfileFile {
 
     private static final int MAX_BYTES = 256 << 10;
     private static final int MAX_NAMES = 1024;
-    private static final JsonMapper JSON = JsonMapper.builder()
-            .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
-            .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+    private static final JsonMapper JSON = Json.MAPPER
+            .rebuild()
             .enable(DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES)
-            .enable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
-            .disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT)
-            .defaultSetterInfo(JsonSetter.Value.construct(Nulls.FAIL, Nulls.FAIL))
+            .changeDefaultNullHandling(_ -> JsonSetter.Value.construct(Nulls.FAIL, Nulls.FAIL))
             .build();
 
     private ProfileFile() {}
@@ -92,7 +89,7 @@ public final class ProfileFile {
                 throw invalid(file, "its spacing or field of view cannot be in mm");
             }
             return profile;
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             // Jackson's own message may quote the file.
             String line = e.getLocation() == null
                     ? ""

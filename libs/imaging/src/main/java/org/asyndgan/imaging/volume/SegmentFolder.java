@@ -1,7 +1,5 @@
 package org.asyndgan.imaging.volume;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -14,12 +12,21 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.asyndgan.base.CodedException;
+import org.asyndgan.base.format.Json;
 import org.asyndgan.imaging.volume.VolumeFiles.Segment;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.StreamReadFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Lists the named structures in a folder of label volumes, as TotalSegmentator and the converters of DICOM write it. */
 final class SegmentFolder {
 
-    private static final ObjectMapper JSON = new ObjectMapper();
+    /** Other tools write these files, and may repeat a field. */
+    private static final JsonMapper JSON = Json.MAPPER
+            .rebuild()
+            .disable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+            .build();
 
     /** Where dcmqi's description may name a segment, in the order of preference. */
     private static final List<String> NAMES =
@@ -74,10 +81,10 @@ final class SegmentFolder {
         for (int i = 0; i < numbered.size(); i++) {
             for (JsonNode segment : groups.get(i)) {
                 Optional<String> name = NAMES.stream()
-                        .map(path -> segment.at(path).asText("").strip())
+                        .map(path -> segment.at(path).asString("").strip())
                         .filter(text -> !text.isEmpty())
                         .findFirst();
-                int value = segment.path("labelID").asInt();
+                int value = segment.path("labelID").asInt(0);
                 if (name.isEmpty() || value < 1) {
                     throw invalid(description, "has a segment without a name or a labelID");
                 }
@@ -92,7 +99,7 @@ final class SegmentFolder {
         try {
             // dcmqi copies names in the character set of the DICOM file, which need not be UTF-8.
             return JSON.readTree(new String(Files.readAllBytes(description), StandardCharsets.UTF_8));
-        } catch (IOException e) {
+        } catch (IOException | JacksonException _) {
             throw invalid(description, "cannot be read as JSON");
         }
     }

@@ -1,16 +1,20 @@
 package org.asyndgan.imaging.dataset;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.asyndgan.base.Sha256;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A site with one label file per organ. Listing reads no voxels, so the files hold only their names. */
 class FileListTest {
@@ -31,14 +35,52 @@ class FileListTest {
         }
         write("manifest.csv", ROWS);
         write("dataset.json", "{\"channel_names\": {\"0\": \"CT\"}, \"numTraining\": 2}");
-        var cache = new CaseCache(root.resolve("cache"));
-        list = FileList.fromJson(FileList.of(site, cache, HeldOut.FIFTH).toJson(), site, cache);
+        list = FileList.fromJson(
+                FileList.of(site, Sha256::ofFile, HeldOut.FIFTH).toJson(), site, Sha256::ofFile);
     }
 
     @Test
     void yieldsWhatAScanFinds() throws IOException {
         assertThat(open()).isEqualTo(SiteFolder.open(site));
         assertThat(list.addedFiles()).isZero();
+    }
+
+    /** The hash is that of the text which version 0.8.0 wrote, and which its approvals name. */
+    @Test
+    void hasTheSameTextInEveryRelease() {
+        assertThat(Sha256.hex(list.toJson().getBytes(StandardCharsets.UTF_8)))
+                .isEqualTo("2c4314f42bfed9336d337c0478b4cb8853bd54b947855cd3ce660a9cc8223971");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "null", "{\"cases\": [{\"name\": ann"})
+    void refusesADamagedTextWithoutQuotingIt(String json) {
+        assertThatIOException()
+                .isThrownBy(() -> FileList.fromJson(json, site, Sha256::ofFile))
+                .withMessage("the list of files is cut off or damaged")
+                .withNoCause();
+    }
+
+    @Test
+    void aWorkerOnAFrozenSiteKeepsItsApprovedListWhenTheFilesMove() throws IOException {
+        Files.writeString(root.resolve("labelmap.txt"), "liver:1,1,1::");
+        var frozen = new FrozenSite(root.resolve("run/mercy"));
+        frozen.write(SiteFolder.open(site));
+        write("manifest.csv", "file,split\na,test\n");
+        String approved =
+                FileList.of(frozen.path(), Sha256::ofFile, HeldOut.FIFTH).toJson();
+
+        Path moved =
+                Files.move(site, Files.createDirectory(root.resolve("moved")).resolve("mercy"));
+        Files.move(root.resolve("labelmap.txt"), moved.resolveSibling("labelmap.txt"));
+        frozen.write(frozen.list(Sha256::ofFile).movedTo(moved));
+        list = FileList.fromJson(approved, frozen.path(), Sha256::ofFile);
+
+        assertThat(list.changes()).isEmpty();
+        assertThat(open().cases(Split.TRAIN))
+                .extracting(CaseFiles::image)
+                .containsExactly(moved.resolve("images/a.nii"));
+        assertThat(SiteFolder.open(frozen.path())).isEqualTo(open());
     }
 
     @Test
@@ -89,7 +131,7 @@ class FileListTest {
     @CsvSource({"case, patient", "Patient ID, note"})
     void keepsItsPatientsIfAColumnIsReadDifferently(String column, String takenFor) throws IOException {
         write("manifest.csv", ROWS.replace("patient", takenFor));
-        list = FileList.of(site, new CaseCache(root.resolve("cache")), HeldOut.FIFTH);
+        list = FileList.of(site, Sha256::ofFile, HeldOut.FIFTH);
         SiteFolder approved = open();
         write("manifest.csv", ROWS.replace("patient", column));
 

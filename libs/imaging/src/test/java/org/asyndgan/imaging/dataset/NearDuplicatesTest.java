@@ -12,6 +12,7 @@ import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import javax.imageio.ImageIO;
+import org.asyndgan.base.Sha256;
 import org.asyndgan.imaging.inspect.DatasetSummary;
 import org.asyndgan.imaging.inspect.Inspection;
 import org.junit.jupiter.api.Test;
@@ -46,7 +47,7 @@ class NearDuplicatesTest {
                 .onHeap();
         assertThat(loaded.imagesByPatient()).hasSize(trainingPatients);
         assertThat(loaded.patients()).as("a guess is not a patient id").isEmpty();
-        assertThat(FileList.of(site, new CaseCache(site.resolve("cache")), HeldOut.FIFTH)
+        assertThat(FileList.of(site, Sha256::ofFile, HeldOut.FIFTH)
                         .open(site.resolve("links"))
                         .cases())
                 .isEqualTo(opened.cases());

@@ -15,6 +15,7 @@ import java.util.TreeMap;
 import java.util.function.IntUnaryOperator;
 import java.util.zip.GZIPInputStream;
 import org.asyndgan.base.FloatTensor;
+import org.asyndgan.base.Sha256;
 import org.asyndgan.imaging.dataset.Watermark.Origin;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.volume.NiftiWriter;
@@ -148,7 +149,7 @@ class WatermarkTest {
     void anApprovedTestCaseIsDroppedIfAPredictionReplacesItsLabel() throws IOException {
         realCases(".png", "a", "b");
         Files.writeString(site().resolve("manifest.csv"), "file,split\na,train\nb,test\n");
-        FileList approved = FileList.of(site(), new CaseCache(root.resolve("cache")), HeldOut.FIFTH);
+        FileList approved = FileList.of(site(), Sha256::ofFile, HeldOut.FIFTH);
 
         write("labels/b.png", predicted(".png", MASK::at));
 

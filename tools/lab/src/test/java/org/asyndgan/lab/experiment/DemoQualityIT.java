@@ -2,12 +2,10 @@ package org.asyndgan.lab.experiment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import org.asyndgan.base.FolderTree;
 import org.asyndgan.cli.plan.LocalData;
 import org.asyndgan.cli.plan.LocalSettings;
 import org.asyndgan.cli.plan.Preset;
@@ -37,7 +35,7 @@ class DemoQualityIT {
     private static final double MIN_DICE = 0.82;
 
     @Test
-    void aUNetLearnsFromTheSyntheticImages(@TempDir Path runs) throws IOException {
+    void aUNetLearnsFromTheSyntheticImages(@TempDir Path runs) {
         Engine.useThreads(1);
         RunFolder folder = RunFolder.create(runs, "demo");
         var planner = new RunPlanner(Preset.QUICK, Map.of());
@@ -61,8 +59,6 @@ class DemoQualityIT {
 
             System.out.println("Dice of the demo: " + dice);
             assertThat(dice).isGreaterThan(MIN_DICE);
-        } finally {
-            FolderTree.remove(folder.data()); // JUnit would log a warning for each link
         }
     }
 }

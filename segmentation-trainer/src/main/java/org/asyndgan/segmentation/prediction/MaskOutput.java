@@ -1,0 +1,118 @@
+package org.asyndgan.segmentation.prediction;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.asyndgan.base.CodedException;
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.FileErrors;
+import org.asyndgan.imaging.dataset.PngFile;
+import org.asyndgan.imaging.dataset.Scan;
+import org.asyndgan.imaging.dataset.ScanFiles;
+import org.asyndgan.imaging.dataset.ScanTree;
+import org.asyndgan.imaging.dataset.Watermark;
+import org.asyndgan.imaging.image.LabelMap;
+
+/**
+ * The output folder of a {@link Prediction}: where each mask goes, and what becomes of an earlier one.
+ *
+ * @param inputs the images, whose subfolders the masks repeat
+ * @param network names the weights and the scale in each mask's {@link Watermark}
+ */
+record MaskOutput(
+        Path out, ScanTree inputs, MaskLegend legend, String network, boolean overwrite, boolean skipExisting) {
+
+    /** The path of a case's mask below the output folder. */
+    Path mask(ScanFiles files) {
+        return inputs.relative(files.first()).resolveSibling(files.name() + (files.isVolume() ? ".nii.gz" : ".png"));
+    }
+
+    void write(Scan scan, LabelMap mask, StagingFolder staging) {
+        List<Integer> values = legend.legend().values();
+        String mark = Watermark.ofPrediction(network, scan, p -> values.get(mask.at(p)));
+        try {
+            staging.write(out.resolve(MaskLegend.FILE_NAME), file -> Files.write(file, legend.json()));
+            staging.write(out.resolve(mask(scan.files())), file -> {
+                if (scan.volume().isPresent()) {
+                    scan.volume().get().writeLabels(file, p -> values.get(mask.at(p)), mark);
+                } else {
+                    PngFile.write(file, mask, values, mark);
+                }
+            });
+        } catch (IOException | UncheckedIOException e) {
+            throw notWritten(out, e);
+        }
+    }
+
+    static CodedException notWritten(Path path, Exception cause) {
+        return new CodedException(
+                ErrorCode.PREDICTION_NOT_WRITTEN,
+                "The masks cannot be written: " + FileErrors.reason(cause) + " (" + path
+                        + "). Free up disk space, or pass a writable folder to --out.",
+                cause);
+    }
+
+    /** Whether a case needs no new mask. One that names no network may be a user's correction, and so is kept too. */
+    boolean keeps(ScanFiles files) {
+        Path mask = out.resolve(mask(files));
+        return skipExisting
+                && Files.exists(mask)
+                && Watermark.networkOf(mask).orElse(network).equals(network);
+    }
+
+    /** Fails with ADG-627 if the masks of these cases would replace images or masks, or contradict the folder's legend. */
+    void requireRoomFor(List<ScanFiles> cases) throws IOException {
+        requireApartFromImages(cases);
+        requireNoOverwrite(cases);
+        legend.requireSameIn(out);
+    }
+
+    private void requireApartFromImages(List<ScanFiles> cases) throws IOException {
+        Set<Path> folders = new HashSet<>();
+        for (Path input : inputs.images()) {
+            folders.add(input.getParent().toRealPath());
+        }
+        for (ScanFiles files : cases) {
+            Path folder = out.toAbsolutePath().normalize().resolve(mask(files)).getParent();
+            if (Files.exists(folder) && folders.contains(folder.toRealPath())) {
+                throw overwriting(folder);
+            }
+        }
+    }
+
+    static CodedException overwriting(Path folder) {
+        return new CodedException(
+                ErrorCode.PREDICTION_INPUT_INVALID,
+                "The masks would overwrite the images in " + folder + ". Pass a different folder to --out.");
+    }
+
+    private void requireNoOverwrite(List<ScanFiles> files) {
+        long existing = files.stream()
+                .filter(file -> Files.exists(out.resolve(mask(file))))
+                .count();
+        if (existing > 0 && !overwrite) {
+            throw new CodedException(
+                    ErrorCode.PREDICTION_INPUT_INVALID,
+                    existing + " of the masks already exist in " + out
+                            + (skipExisting
+                                    ? ", and are from another network or --scale. Pass"
+                                    : ". Add --skip-existing to keep them, pass")
+                            + " a different folder to --out, or add --overwrite to replace them.");
+        }
+    }
+
+    /** The earlier mask of a failed case would pass for a new one. Returns a sentence for the error, if there was one. */
+    String setAsideEarlierMask(ScanFiles files) throws IOException {
+        Path earlier = out.resolve(mask(files));
+        if (!overwrite || !Files.isRegularFile(earlier)) {
+            return "";
+        }
+        Path aside = earlier.resolveSibling(earlier.getFileName() + ".old");
+        return " Its earlier mask is now " + Files.move(earlier, aside, StandardCopyOption.REPLACE_EXISTING) + ".";
+    }
+}
