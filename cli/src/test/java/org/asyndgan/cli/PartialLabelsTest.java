@@ -22,7 +22,6 @@ import org.asyndgan.generator.algorithm.dataset.DatasetPlan;
 import org.asyndgan.imaging.dataset.ClassTable;
 import org.asyndgan.imaging.dataset.DatasetFolder;
 import org.asyndgan.imaging.dataset.LabelMapping;
-import org.asyndgan.imaging.dataset.LabelReader;
 import org.asyndgan.imaging.dataset.LoadedCase;
 import org.asyndgan.imaging.dataset.Preparation;
 import org.asyndgan.imaging.dataset.SiteDataset;
@@ -340,7 +339,7 @@ class PartialLabelsTest {
 
     private LoadedCase firstCase() {
         SiteFolder site = folder.sites().get(0);
-        return LoadedCase.read(site, site.cases().get(0), LabelReader.of(site), Plane.NONE);
+        return LoadedCase.read(site, site.cases().get(0), site.labelReader(), Plane.NONE);
     }
 
     /** The classes of the pixels that a site's networks learn from. */

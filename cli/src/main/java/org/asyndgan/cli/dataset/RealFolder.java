@@ -56,7 +56,7 @@ public record RealFolder(Path path) {
         target.requireNew();
         List<Source> sources = new ArrayList<>();
         for (SiteFolder site : sites) {
-            LabelReader labels = LabelReader.of(site);
+            LabelReader labels = site.labelReader();
             site.cases().stream()
                     .filter(files -> files.split() != Split.VALIDATION)
                     .forEach(files -> sources.add(new Source(sources.size() + 1, site, files, labels)));

@@ -41,7 +41,7 @@ record HospitalData(DatasetFolder folder, PictureScale scale, Set<WarningCode> a
      * @throws CodedException ADG-220 for a serious difference that is not accepted, or ADG-627 if the scale is unknown
      */
     ExperimentSettings fitTo(RunSettings run, Screen screen) {
-        run.classTable().requireNoConflict(folder.sites(), accepted);
+        folder.requireNoConflictWith(run.classTable(), accepted);
         DatasetSummary summary = DatasetSummary.of(folder, run.image().plane());
         screen.show(Inspection.of(folder, summary).plus(NameCheck.ofChannels(folder, run.dataset())), accepted);
         RunSettings scaled =

@@ -91,9 +91,9 @@ public final class ConvertCommand implements Runnable {
         DatasetFolder all = new DatasetFolder(data.getFirst(), sites).with(labels.mapping());
         RunSettings run = given.orElseGet(() -> new RunPlanner(Preset.DEFAULT, Map.of())
                 .plan(DatasetSummary.of(all, Plane.NONE).profile()));
-        List<SiteFolder> numbered = all.numberedAs(run.classTable()).sites();
-        run.classTable().requireNoConflict(numbered, warnings.accepted());
-        write(numbered, run, screen);
+        DatasetFolder numbered = all.numberedAs(run.classTable());
+        numbered.requireNoConflictWith(run.classTable(), warnings.accepted());
+        write(numbered.sites(), run, screen);
     }
 
     private void write(List<SiteFolder> sites, RunSettings run, Screen screen) {

@@ -105,7 +105,7 @@ public final class PredictionExamples {
     }
 
     private String figure(String rank, Patient patient) {
-        LabelReader labels = LabelReader.of(patient.site());
+        LabelReader labels = patient.site().labelReader();
         LoadedCase shown = patient.cases().stream()
                 .map(files -> LoadedCase.read(
                         patient.site(), files, labels, run.image().plane()))

@@ -25,7 +25,6 @@ import org.asyndgan.cli.dataset.SyntheticFolder;
 import org.asyndgan.cli.plan.Preset;
 import org.asyndgan.cli.plan.RunPlanner;
 import org.asyndgan.imaging.dataset.DatasetFolder;
-import org.asyndgan.imaging.dataset.LabelReader;
 import org.asyndgan.imaging.dataset.LoadedCase;
 import org.asyndgan.imaging.dataset.Preparation;
 import org.asyndgan.imaging.dataset.SiteFolder;
@@ -373,7 +372,7 @@ class ConventionsTest {
         assertThat(site.cases())
                 .hasSize(3)
                 .allSatisfy(files -> assertThat(run.classTable()
-                                .valuesOf(LoadedCase.read(site, files, LabelReader.of(site), Plane.AXIAL)
+                                .valuesOf(LoadedCase.read(site, files, site.labelReader(), Plane.AXIAL)
                                         .classes(run.classTable())))
                         .containsExactly(NEW.labels().voxels().toArray(Integer[]::new)));
     }

@@ -105,7 +105,7 @@ record SiteImages(
             FineTuning.memory(run).require();
         }
         SiteFolder folder = cases.numberedAs(run.classTable());
-        Optional<String> conflict = run.classTable().conflictWith(folder);
+        Optional<String> conflict = folder.conflictWith(run.classTable());
         if (conflict.isPresent() && !properties.accepted().contains(WarningCode.CLASS_NAMES)) {
             // Inferred classes are named after label files, so the text is no longer about settings alone.
             throw folder.description().isInferred()

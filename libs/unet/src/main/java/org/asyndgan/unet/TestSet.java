@@ -58,7 +58,7 @@ public record TestSet(RunSettings run, List<SiteFolder> sites) {
         try (var networks = new Pool<>(opener, Network::close)) {
             for (SiteFolder site : sites) {
                 SegmentationScorer alone = scorer(run);
-                LabelReader labels = LabelReader.of(site);
+                LabelReader labels = site.labelReader();
                 Parallel.forEach(
                         "test cases of " + site.name(),
                         site.cases(Split.TEST),

@@ -5,13 +5,11 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.image.RawImage;
@@ -78,43 +76,32 @@ public record ClassTable(List<Integer> values, Map<Integer, String> names) {
     }
 
     /** Returns an error message, without a full stop, if the site's class names contradict these. */
-    public Optional<String> conflictWith(SiteFolder site) {
-        if (!contradicts(site.classNames())) {
+    public Optional<String> conflictWith(String site, Map<Integer, String> ofSite, LabelMapping mapping) {
+        if (!contradicts(ofSite)) {
             return Optional.empty();
         }
-        return Optional.of("The classes of " + site.name() + " are " + site.classNames() + ", but the run's are "
+        return Optional.of("The classes of " + site + " are " + ofSite + ", but the run's are "
                 + new TreeMap<>(names)
-                + "; " + adviceFor(site)
+                + "; " + adviceFor(site, ofSite, mapping)
                 + ", or add --accept class-names if only the spelling differs");
     }
 
-    /** Fails with ADG-220 if the class names of a site contradict these, unless the user has accepted that. */
-    public void requireNoConflict(List<SiteFolder> sites, Set<WarningCode> accepted) {
-        if (!accepted.contains(WarningCode.CLASS_NAMES)) {
-            sites.forEach(site -> conflictWith(site).ifPresent(conflict -> {
-                throw new CodedException(ErrorCode.DATA_WARNINGS, conflict + ".");
-            }));
-        }
-    }
-
     /** Gives each of a site's classes its value in this table, and drops its further classes. */
-    private String adviceFor(SiteFolder site) {
+    private String adviceFor(String site, Map<Integer, String> ofSite, LabelMapping mapping) {
         Map<Integer, Integer> moves = new TreeMap<>();
-        site.classNames()
-                .forEach((value, name) -> moves.put(
-                        value,
-                        values.stream()
-                                .filter(other ->
-                                        value > 0 && names.containsKey(other) && areOneClass(name, names.get(other)))
-                                .findFirst()
-                                .orElse(0)));
+        ofSite.forEach((value, name) -> moves.put(
+                value,
+                values.stream()
+                        .filter(other -> value > 0 && names.containsKey(other) && areOneClass(name, names.get(other)))
+                        .findFirst()
+                        .orElse(0)));
         // A name that matches none may be a translation or a synonym of a class that is left over.
         boolean isUnsure =
                 Collections.frequency(moves.values(), 0) > 1 && !moves.values().containsAll(values);
         moves.entrySet().removeIf(move -> move.getKey().equals(move.getValue()));
         return isUnsure || moves.isEmpty()
                 ? "give each class the run's name for it in dataset.json, or drop one that the run lacks with --label-map VALUE=0, and repeat the command"
-                : "remap them with " + site.labelMapping().adviceToMove(site.name(), moves);
+                : "remap them with " + mapping.adviceToMove(site, moves);
     }
 
     /** Whether a site has the class of this value under another value. */

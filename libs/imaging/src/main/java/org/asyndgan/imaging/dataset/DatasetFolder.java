@@ -8,8 +8,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.imaging.volume.Listing;
 
@@ -129,7 +131,7 @@ public record DatasetFolder(Path root, List<SiteFolder> sites, List<String> skip
         return Listing.all(root).stream()
                 .filter(entry -> !Files.isRegularFile(entry))
                 .map(entry -> entry.getFileName().toString())
-                .filter(name -> !name.startsWith(".") && !sites.contains(Manifest.composed(name)))
+                .filter(name -> !name.startsWith(".") && !sites.contains(Names.composed(name)))
                 .toList();
     }
 
@@ -156,6 +158,15 @@ public record DatasetFolder(Path root, List<SiteFolder> sites, List<String> skip
     public DatasetFolder numberedAs(ClassTable run) {
         return new DatasetFolder(
                 root, sites.stream().map(site -> site.numberedAs(run)).toList(), skipped);
+    }
+
+    /** Fails with ADG-220 if the class names of a site contradict a run's, unless the user has accepted that. */
+    public void requireNoConflictWith(ClassTable run, Set<WarningCode> accepted) {
+        if (!accepted.contains(WarningCode.CLASS_NAMES)) {
+            sites.forEach(site -> site.conflictWith(run).ifPresent(conflict -> {
+                throw new CodedException(ErrorCode.DATA_WARNINGS, conflict + ".");
+            }));
+        }
     }
 
     /** Class names by label value; the first site wins if sites disagree. */

@@ -116,8 +116,8 @@ public record DatasetJson(
     private static void requireExactKeys(JsonNode root) {
         for (Map.Entry<String, JsonNode> entry : root.properties()) {
             for (String key : List.of("channel_names", "modality", "labels", Slices.BY_INDEX)) {
-                String written = ManifestTable.key(entry.getKey());
-                if (!root.has(key) && written.equalsIgnoreCase(ManifestTable.key(key)) && !isUnread(key, root)) {
+                String written = Names.columnKey(entry.getKey());
+                if (!root.has(key) && written.equalsIgnoreCase(Names.columnKey(key)) && !isUnread(key, root)) {
                     throw new IllegalArgumentException("its key \"" + entry.getKey() + "\" must be spelled " + key);
                 }
             }

@@ -321,8 +321,8 @@ public final class FileList {
     private boolean hasRow(Case one, Map<String, Manifest.Row> rows) {
         return rowOf(one.name(), one.images(), rows)
                 .map(row -> one.row().equals(row.assignment())
-                        || Manifest.caseIn(row.fields())
-                                .map(id -> row.assignment(Manifest.composed(id)))
+                        || PatientNames.caseIn(row.fields())
+                                .map(id -> row.assignment(Names.composed(id)))
                                 .equals(Optional.of(one.row()))
                         || (one.row().equals(row.assignment(""))
                                 && content.cases().stream()

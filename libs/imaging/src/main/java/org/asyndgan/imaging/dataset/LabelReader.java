@@ -40,11 +40,7 @@ public final class LabelReader {
      *
      * @throws CodedException ADG-206 if one is not a valid image, ADG-215 if they have too many colours
      */
-    public static LabelReader of(SiteFolder site) {
-        return of(site.cases().stream().map(CaseFiles::label).toList(), site.labelMapping());
-    }
-
-    static LabelReader of(List<Path> files, LabelMapping mapping) {
+    public static LabelReader of(List<Path> files, LabelMapping mapping) {
         Optional<Reference> longest = Optional.empty();
         List<Path> labels = files.stream().filter(FileFormats::isPicture).toList();
         boolean hasRgb = false;

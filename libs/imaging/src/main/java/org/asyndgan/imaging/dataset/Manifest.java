@@ -2,13 +2,11 @@ package org.asyndgan.imaging.dataset;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.text.Normalizer;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.imaging.volume.Listing;
@@ -29,8 +27,6 @@ final class Manifest {
     private static final String SPLIT = "split";
     private static final String FOLD = "fold";
     static final List<String> COLUMNS = List.of(FILE, SITE, SPLIT, PATIENT, FOLD);
-
-    private static final Pattern CASE_COLUMN = Pattern.compile("case(id|no|nr|number)?");
 
     private final Path path;
     private final List<String> header;
@@ -72,7 +68,7 @@ final class Manifest {
     List<String> sites() {
         return allRows.stream()
                 .flatMap(row -> row.field(SITE).stream())
-                .map(Manifest::composed)
+                .map(Names::composed)
                 .distinct()
                 .toList();
     }
@@ -90,7 +86,7 @@ final class Manifest {
                 .filter(name -> folderOf(name, folders).equals(Optional.of(site)))
                 .toList();
         List<Row> own = allRows.stream()
-                .filter(row -> spellings.contains(composed(row.fields().get(SITE))))
+                .filter(row -> spellings.contains(Names.composed(row.fields().get(SITE))))
                 .toList();
         return new Manifest(path, header, allRows, own);
     }
@@ -120,21 +116,6 @@ final class Manifest {
         return header.stream()
                 .filter(name -> !name.isEmpty() && !COLUMNS.contains(name))
                 .toList();
-    }
-
-    /** The value of a column such as {@code case} or {@code Case ID} among a row's fields. */
-    static Optional<String> caseIn(Map<String, String> fields) {
-        return fields.keySet().stream()
-                .filter(column -> CASE_COLUMN.matcher(ManifestTable.key(column)).matches())
-                .sorted()
-                .map(fields::get)
-                .findFirst()
-                .filter(value -> !value.isEmpty());
-    }
-
-    /** Normalises a name to Unicode NFC. */
-    static String composed(String name) {
-        return Normalizer.normalize(name, Normalizer.Form.NFC);
     }
 
     /**
@@ -178,7 +159,7 @@ final class Manifest {
         }
 
         String file() {
-            return composed(fields.get("file"));
+            return Names.composed(fields.get("file"));
         }
 
         /** The fields that decide how a case is used, as one text. */

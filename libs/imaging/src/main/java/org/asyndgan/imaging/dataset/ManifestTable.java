@@ -127,11 +127,6 @@ record ManifestTable(List<String> header, List<Row> rows) {
         return fields.stream().filter(field -> !field.isEmpty()).count();
     }
 
-    /** The letters and digits of a column's name. */
-    static String key(String column) {
-        return column.replaceAll("[^\\p{L}\\p{N}]", "");
-    }
-
     private static DatasetException invalid(String message) {
         return new DatasetException(ErrorCode.MANIFEST_INVALID, message);
     }
@@ -158,7 +153,8 @@ record ManifestTable(List<String> header, List<Row> rows) {
             names.replaceAll(name -> name.toLowerCase(Locale.ROOT).replaceFirst("^#\\s*(?=.)", ""));
             PATIENT_COLUMNS.stream()
                     .flatMap(spelling -> names.stream()
-                            .filter(name -> spelling.matcher(key(name)).matches()))
+                            .filter(name ->
+                                    spelling.matcher(Names.columnKey(name)).matches()))
                     .findFirst()
                     .ifPresent(chosen -> names.replaceAll(name -> name.equals(chosen) ? Manifest.PATIENT : name));
             return List.copyOf(names);
@@ -208,7 +204,7 @@ record ManifestTable(List<String> header, List<Row> rows) {
                 }
             }
             // Two spellings of one patient id would count as two patients, possibly in different splits.
-            byName.computeIfPresent(Manifest.PATIENT, (_, id) -> Manifest.composed(id));
+            byName.computeIfPresent(Manifest.PATIENT, (_, id) -> Names.composed(id));
             return new Row(number, byName);
         }
     }

@@ -1,5 +1,6 @@
 package org.asyndgan.imaging.dataset;
 
+import java.text.Normalizer;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
@@ -82,7 +83,7 @@ public final class Names {
 
     /** The words and numbers of a name, in lower case. */
     static List<String> words(String name) {
-        return WORD.matcher(Manifest.composed(name))
+        return WORD.matcher(composed(name))
                 .results()
                 .map(word -> word.group().toLowerCase(Locale.ROOT))
                 .toList();
@@ -91,5 +92,15 @@ public final class Names {
     /** Removes all spaces except those between two numbers. */
     static String joined(String words) {
         return words.replaceAll("(?<!\\d) | (?!\\d)", "");
+    }
+
+    /** Normalises a name to Unicode NFC. */
+    static String composed(String name) {
+        return Normalizer.normalize(name, Normalizer.Form.NFC);
+    }
+
+    /** The letters and digits of a column's name. */
+    static String columnKey(String column) {
+        return column.replaceAll("[^\\p{L}\\p{N}]", "");
     }
 }

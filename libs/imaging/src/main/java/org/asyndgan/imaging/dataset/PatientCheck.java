@@ -70,7 +70,7 @@ final class PatientCheck {
     /** A case is one scan, so a value that several cases share must mean something else. */
     private void caseColumn() {
         Map<String, List<CaseFiles>> byValue =
-                groups(cases, files -> Manifest.caseIn(files.metadata()).orElse(""));
+                groups(cases, files -> PatientNames.caseIn(files.metadata()).orElse(""));
         byValue.remove("");
         refuse(
                 undecided(byValue.values()),

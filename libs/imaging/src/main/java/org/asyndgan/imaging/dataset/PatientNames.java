@@ -3,6 +3,8 @@ package org.asyndgan.imaging.dataset;
 import java.text.Normalizer;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -60,6 +62,8 @@ public final class PatientNames {
             + "|^" + DATE + "(?=[ _.-]+(?:p|pat|patient|sub|subject|id)[ _-]?\\d)"
             + "|(?<![\\p{L}\\d])t[12](?:w|n|c|ce|gd|f)?(?![\\p{L}\\d])");
 
+    private static final Pattern CASE_COLUMN = Pattern.compile("case(id|no|nr|number)?");
+
     private PatientNames() {}
 
     static boolean isBids(String name) {
@@ -113,5 +117,15 @@ public final class PatientNames {
     private static String part(Pattern pattern, String name) {
         Matcher matcher = pattern.matcher(name);
         return matcher.matches() ? matcher.group(1) : name;
+    }
+
+    /** The value of a column such as {@code case} or {@code Case ID} among a row's fields. */
+    static Optional<String> caseIn(Map<String, String> fields) {
+        return fields.keySet().stream()
+                .filter(column -> CASE_COLUMN.matcher(Names.columnKey(column)).matches())
+                .sorted()
+                .map(fields::get)
+                .findFirst()
+                .filter(value -> !value.isEmpty());
     }
 }

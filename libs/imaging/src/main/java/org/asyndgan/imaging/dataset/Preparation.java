@@ -28,7 +28,7 @@ public final class Preparation {
 
     private Preparation(SiteFolder site, ClassTable classes, DatasetSettings settings) {
         this.site = site;
-        this.labels = LabelReader.of(site);
+        this.labels = site.labelReader();
         this.classes = classes;
         this.settings = settings;
     }

@@ -127,6 +127,16 @@ public record SiteFolder(
         return names;
     }
 
+    /** Returns an error message, without a full stop, if the site's class names contradict a run's. */
+    public Optional<String> conflictWith(ClassTable run) {
+        return run.conflictWith(name, classNames(), labelMapping);
+    }
+
+    /** Finds the rule by which the site's labels are read, which {@linkplain LabelReader#of reads their files}. */
+    public LabelReader labelReader() {
+        return LabelReader.of(cases.stream().map(CaseFiles::label).toList(), labelMapping);
+    }
+
     /** The mapped label values of each region, by name. */
     public Map<String, List<Integer>> regions() {
         Map<String, List<Integer>> regions = description.regions();

@@ -67,7 +67,7 @@ public final class AnnotationSurvey {
             return;
         }
         var survey = new AnnotationSurvey(site);
-        LabelReader labels = LabelReader.of(site);
+        LabelReader labels = site.labelReader();
         for (CaseFiles file : site.cases()) {
             LoadedCase loaded = LoadedCase.read(site, file, labels, plane);
             // A value that the run does not know (ADG-207) is the more likely reason for a missing class.

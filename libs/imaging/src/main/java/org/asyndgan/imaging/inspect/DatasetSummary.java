@@ -89,7 +89,7 @@ public record DatasetSummary(
     }
 
     private static Site survey(SiteFolder site, CaseReader cases, DuplicateImages duplicates) {
-        LabelReader reading = LabelReader.of(site);
+        LabelReader reading = site.labelReader();
         SiteSurvey survey = new SiteSurvey(site, reading, duplicates);
         Parallel.forEach(
                 "cases of " + site.name(),

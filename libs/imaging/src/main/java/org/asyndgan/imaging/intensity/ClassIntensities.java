@@ -63,7 +63,7 @@ public record ClassIntensities(List<Case> cases) {
         List<List<CaseFiles>> patients = List.copyOf(site.cases(Split.TRAIN).stream()
                 .collect(Collectors.groupingBy(CaseFiles::group, LinkedHashMap::new, Collectors.toList()))
                 .values());
-        LabelReader reader = LabelReader.of(site);
+        LabelReader reader = site.labelReader();
         return new ClassIntensities(Parallel.map(
                 "patients of " + site.name() + " measured",
                 EvenlySpaced.of(patients, MAX_PATIENTS),

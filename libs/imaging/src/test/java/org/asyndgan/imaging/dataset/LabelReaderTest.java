@@ -338,7 +338,7 @@ class LabelReaderTest {
     }
 
     private LabelReader reader() {
-        return LabelReader.of(SiteFolder.open(root.resolve("mercy")));
+        return SiteFolder.open(root.resolve("mercy")).labelReader();
     }
 
     private int[] values(Path label) {

@@ -622,8 +622,8 @@ class VolumeSiteTest {
                 .filter(other -> other.name().equals(name))
                 .findFirst()
                 .orElseThrow();
-        return ImageFileTest.samples(LoadedCase.read(folder, files, LabelReader.of(folder), Plane.NONE)
-                .label());
+        return ImageFileTest.samples(
+                LoadedCase.read(folder, files, folder.labelReader(), Plane.NONE).label());
     }
 
     /** The value of {@link #TISSUE} in each training slice. */

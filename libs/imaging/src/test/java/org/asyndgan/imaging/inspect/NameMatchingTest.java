@@ -17,7 +17,6 @@ import org.asyndgan.imaging.dataset.CaseFiles;
 import org.asyndgan.imaging.dataset.ClassTable;
 import org.asyndgan.imaging.dataset.DatasetFolder;
 import org.asyndgan.imaging.dataset.LabelMapping;
-import org.asyndgan.imaging.dataset.LabelReader;
 import org.asyndgan.imaging.dataset.LoadedCase;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.Split;
@@ -335,7 +334,7 @@ class NameMatchingTest {
     /** The label values that a case has in the first three marked rows. */
     private List<Integer> rows(String name, int index) {
         SiteFolder site = site(name);
-        RawImage label = LoadedCase.read(site, site.cases().get(index), LabelReader.of(site), Plane.NONE)
+        RawImage label = LoadedCase.read(site, site.cases().get(index), site.labelReader(), Plane.NONE)
                 .label();
         return IntStream.range(1, 4).mapToObj(row -> label.at(row * SIDE + 1)).toList();
     }

@@ -10,7 +10,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.asyndgan.imaging.dataset.CaseFiles;
-import org.asyndgan.imaging.dataset.LabelReader;
 import org.asyndgan.imaging.dataset.LoadedCase;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.TestImages;
@@ -125,7 +124,7 @@ class RadiographTest {
     private LoadedCase read() {
         SiteFolder folder = SiteFolder.open(site);
         CaseFiles files = folder.cases().get(0);
-        return LoadedCase.read(folder, files, LabelReader.of(folder), Plane.NONE);
+        return LoadedCase.read(folder, files, folder.labelReader(), Plane.NONE);
     }
 
     private static int[] samples(RawImage image) {
