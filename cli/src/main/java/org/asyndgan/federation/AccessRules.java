@@ -69,7 +69,6 @@ final class AccessRules {
         all(TopicKind.GRADIENTS, READ);
         all(TopicKind.JOURNAL, READ, WRITE);
         all(TopicKind.SAMPLES, READ, WRITE);
-        own(TopicKind.EVENTS, Topics.CENTRE, WRITE);
         own(TopicKind.DEAD, Topics.CENTRE, WRITE);
     }
 
@@ -79,7 +78,6 @@ final class AccessRules {
         all(TopicKind.SAMPLES, READ);
         all(TopicKind.NETWORKS, READ, WRITE);
         all(TopicKind.REPLIES, READ);
-        own(TopicKind.EVENTS, Topics.CENTRE, WRITE);
     }
 
     private void single(TopicKind kind, AclOperation operation) {

@@ -180,11 +180,16 @@ class UpgradeIT {
                     with(common, "--data=" + folder.resolve("data/north"))));
             assertThat(topics.existing().contains("asyndgan.previews.tiny")).isEqualTo(release == Release.FORMAT_1);
 
+            assertThat(topics.existing().contains("asyndgan.events.centre.tiny"))
+                    .isEqualTo(release.name().matches("FORMAT_[12]"));
+
             succeed(with(new String[] {"erase", "--site=north"}, common));
 
             assertThat(topics.existing())
                     .contains("asyndgan.masks.mercy.tiny")
-                    .noneMatch(name -> name.contains(".north.") || name.contains(".previews."));
+                    .noneMatch(name -> name.contains(".north.")
+                            || name.contains(".previews.")
+                            || name.contains(".events.centre."));
         }
     }
 

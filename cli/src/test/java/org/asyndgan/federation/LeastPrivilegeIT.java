@@ -147,8 +147,7 @@ class LeastPrivilegeIT {
             }
         }
         publish("mercy", TOPICS.dead(MERCY));
-        publish("generator", TOPICS.events());
-        publish("segmenter", TOPICS.events());
+        publish("generator", TOPICS.dead());
     }
 
     private static void publish(String party, Topic<?> topic) {
@@ -169,7 +168,7 @@ class LeastPrivilegeIT {
         try (Admin admin = Admin.create(client)) {
             admin.createAcls(List.of(new AclBinding(
                             new ResourcePattern(
-                                    ResourceType.TOPIC, TOPICS.events().name(), PatternType.LITERAL),
+                                    ResourceType.TOPIC, TOPICS.dead().name(), PatternType.LITERAL),
                             new AccessControlEntry(
                                     "User:f.mercy-2", "*", AclOperation.WRITE, AclPermissionType.ALLOW))))
                     .all()
@@ -491,7 +490,10 @@ class LeastPrivilegeIT {
             federation.renew();
         }
 
-        publish("segmenter", TOPICS.events());
+        try (var topics =
+                new TopicProvisioner(Kit.read(federation.kit("segmenter")).broker())) {
+            assertThat(topics.existing()).contains(TOPICS.samples().name());
+        }
     }
 
     /** What a generator that starts now reads last about charite. */

@@ -8,7 +8,6 @@ import org.asyndgan.cli.plan.RunFolder;
 import org.asyndgan.cli.progress.LogFile;
 import org.asyndgan.kafka.codec.DeadLetter;
 import org.asyndgan.kafka.link.DeadLetters;
-import org.asyndgan.kafka.link.RunTail;
 import org.asyndgan.localstack.LocalStack;
 import org.asyndgan.protocol.SiteId;
 import picocli.CommandLine.Command;
@@ -71,7 +70,7 @@ public final class DeadLettersCommand implements Runnable {
             out.println("Records that were rejected in run " + found.run() + ":");
             out.printf(ROW, "when", "record", "site", "kind", "reason");
         }
-        for (RunTail.Entry<DeadLetter> entry : found.entries()) {
+        for (DeadLetters.Entry entry : found.entries()) {
             DeadLetter letter = entry.value();
             out.printf(
                     ROW,

@@ -3,14 +3,17 @@ package org.asyndgan.cli.centre;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import org.asyndgan.base.OnExit;
 import org.asyndgan.cli.option.LocalRunOption;
 import org.asyndgan.cli.option.MainOptions;
 import org.asyndgan.cli.option.WorkerFlags;
 import org.asyndgan.cli.plan.ComputeThreads;
 import org.asyndgan.cli.plan.RunFolder;
 import org.asyndgan.cli.progress.LogFile;
-import org.asyndgan.cli.run.LocalReplay;
+import org.asyndgan.cli.run.WorkerCommands;
 import org.asyndgan.generator.worker.GeneratorReplay;
+import org.asyndgan.localstack.LocalStack;
+import org.asyndgan.runtime.setting.WorkerArguments;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -51,8 +54,7 @@ public final class ReplayCommand implements Callable<Integer> {
     public Integer call() {
         LogFile.anywhere();
         if (!local.isGiven()) {
-            GeneratorReplay.run(
-                    flags.arguments(), fromSnapshot, spec.commandLine().getOut()::println);
+            replay(flags.arguments());
             return 0;
         }
         if (flags.isGiven(ComputeThreads.PROPERTY)) {
@@ -62,9 +64,19 @@ public final class ReplayCommand implements Callable<Integer> {
                             + " is a local run and uses its saved settings; remove all flags except --runs, --threads and "
                             + FROM_SNAPSHOT + ".");
         }
-        List<String> passed = new ArrayList<>(fromSnapshot ? List.of(FROM_SNAPSHOT) : List.of());
+        List<String> passed = new ArrayList<>();
         // --set takes precedence over the run's saved --threads.
         flags.arguments().flags().forEach((name, value) -> passed.add("--set=" + name + "=" + value));
-        return new LocalReplay(RunFolder.existing(local.runs, local.name)).execute(passed);
+        RunFolder folder = RunFolder.existing(local.runs, local.name);
+        LogFile.at(folder.log("replay"));
+        LocalStack stack = LocalStack.open(folder.path());
+        try (var _ = new OnExit(stack::close)) {
+            replay(WorkerFlags.parse(ReplayCommand.class, new WorkerCommands(stack, folder).of("replay", passed)));
+        }
+        return 0;
+    }
+
+    private void replay(WorkerArguments arguments) {
+        GeneratorReplay.run(arguments, fromSnapshot, spec.commandLine().getOut()::println);
     }
 }

@@ -7,12 +7,11 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.joran.spi.JoranException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.UUID;
 import org.slf4j.LoggerFactory;
 import org.slf4j.MDC;
 
-/** Configures Logback. Stack traces go to a file; a child process keeps its initial configuration. */
+/** Configures Logback. Stack traces go to a file; a process that was started with a configuration keeps it. */
 public final class LogFile {
 
     private static final String CONFIGURATION_PROPERTY = "logback.configurationFile";
@@ -77,21 +76,6 @@ public final class LogFile {
     /** Names the log in a message: by its path, if it is a file. */
     public static String description() {
         return System.getProperty(FILE, "the log");
-    }
-
-    /** Returns the JVM arguments for a child process that logs to its standard output. */
-    public static List<String> ofChild() {
-        return List.of(configuration("logback-child.xml"));
-    }
-
-    /** Returns the JVM arguments for a child process that logs only to the given file. */
-    public static List<String> ofChild(Path file) {
-        return List.of(configuration("logback-command.xml"), "-D" + FILE + "=" + file);
-    }
-
-    private static String configuration(String resource) {
-        return "-D" + CONFIGURATION_PROPERTY + "="
-                + LogFile.class.getPackageName().replace('.', '/') + "/" + resource;
     }
 
     private static void name(Path file) {

@@ -12,12 +12,16 @@ import org.asyndgan.protocol.Participation;
 import org.asyndgan.protocol.ParticipationState;
 import org.asyndgan.protocol.RunEvent;
 import org.asyndgan.protocol.RunEvent.DatasetWarning;
+import org.asyndgan.protocol.RunEvent.MasksMade;
+import org.asyndgan.protocol.RunEvent.Published;
+import org.asyndgan.protocol.RunEvent.Round;
 import org.asyndgan.protocol.RunEvent.SiteChanged;
 import org.asyndgan.protocol.RunEvent.Stalled;
 import org.asyndgan.protocol.RunEvent.Stepped;
+import org.asyndgan.protocol.RunEvent.Trained;
 import org.asyndgan.protocol.SiteId;
 
-/** Collects a run's events for display. Events may be lost, so no result depends on them. Not thread-safe. */
+/** Collects a run's events for display. Not thread-safe. */
 public final class TrainingWatch {
 
     private final Map<Class<?>, RunEvent> latest = new HashMap<>();
@@ -27,31 +31,31 @@ public final class TrainingWatch {
 
     public void see(RunEvent event) {
         latest.put(event.getClass(), event);
-        if (event instanceof Stepped stepped) {
-            step = Math.max(step, stepped.step());
-        } else if (event instanceof DatasetWarning warning) {
-            datasetWarnings.add(warning.text());
-        } else if (event instanceof SiteChanged change) {
-            Participation now = change.participation();
-            if (now.is(ParticipationState.TRAINING)) {
-                denoiserPercents.put(change.site(), now.trainingPercent());
-            } else {
-                denoiserPercents.replace(change.site(), 100);
+        switch (event) {
+            case Stepped stepped -> step = Math.max(step, stepped.step());
+            case DatasetWarning warning -> datasetWarnings.add(warning.text());
+            case SiteChanged change -> {
+                Participation now = change.participation();
+                if (now.is(ParticipationState.TRAINING)) {
+                    denoiserPercents.put(change.site(), now.trainingPercent());
+                } else {
+                    denoiserPercents.replace(change.site(), 100);
+                }
             }
+            case Stalled _, MasksMade _, Published _, Trained _, Round _ -> {}
         }
     }
 
     /** Returns a message for events that need attention: an absent site or a stalled run. */
     public static Optional<String> noteOf(RunEvent event) {
-        if (event instanceof SiteChanged change
-                && !change.participation().is(ParticipationState.JOINED)
-                && !change.participation().is(ParticipationState.TRAINING)) {
-            return Optional.of("Site " + change.site() + ", " + change.participation());
-        }
-        if (event instanceof Stalled stalled) {
-            return Optional.of(stalled.reason());
-        }
-        return Optional.empty();
+        return switch (event) {
+            case SiteChanged(var site, var now) ->
+                now.is(ParticipationState.JOINED) || now.is(ParticipationState.TRAINING)
+                        ? Optional.empty()
+                        : Optional.of("Site " + site + ", " + now);
+            case Stalled(var reason) -> Optional.of(reason);
+            case Stepped _, DatasetWarning _, MasksMade _, Published _, Trained _, Round _ -> Optional.empty();
+        };
     }
 
     /** The generator's warnings that new masks differ from the real ones. */

@@ -31,11 +31,9 @@ import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.intensity.IntensityVerdict;
 import org.asyndgan.kafka.link.RunCatalog;
-import org.asyndgan.kafka.link.RunTail;
 import org.asyndgan.kafka.log.LinkSettings;
 import org.asyndgan.localstack.LocalStack;
 import org.asyndgan.protocol.RoundNetwork;
-import org.asyndgan.protocol.RunEvent;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SiteId;
 import org.asyndgan.runtime.StopSignal;
@@ -89,9 +87,9 @@ public final class LocalRun {
         this.data = data;
         this.dataset = new RunDataset(folder);
         this.screen = screen;
-        this.recorder = new RunRecorder(run, data, screen::note);
+        this.recorder = new RunRecorder(folder, data, screen::note);
         this.stack = LocalStack.prepare(folder.path());
-        this.workers = new LocalWorkers(new WorkerCommands(stack, folder), data, parser, screen);
+        this.workers = new LocalWorkers(new WorkerCommands(stack, folder), data, parser, screen, recorder);
         this.link = RunFolder.link(stack);
         this.sites = data.siteNames().stream()
                 .map(name -> new UnattendedSite(folder.state(), name, run.name()))
@@ -114,22 +112,19 @@ public final class LocalRun {
                 workers;
                 baselines) {
             start();
-            try (RunTail<RunEvent> events = RunTail.events(link, run)) {
-                BooleanSupplier read = () -> recorder.add(events.poll());
-                prepare(read);
-                trainGenerator(read);
-                screen.stage("Writing the data set");
-                // The baselines read the samples, so they must stop first.
-                try (SampleFile samples = PublishedSamples.read(link, run, folder.path());
-                        baselines) {
-                    dataset.write(samples);
-                    DatasetCopies copies = findCopies(samples);
-                    dataset.conclude(samples, copies);
-                    screen.note("The data set is " + (dataset.hasCopies() ? "withheld in " : "written to ")
-                            + RunOutcome.shown(dataset.current().path()));
-                    IntensityTable intensities = compareIntensities(samples);
-                    outcome = report(samples, trainUNets(read, samples), copies, intensities);
-                }
+            prepare();
+            trainGenerator();
+            screen.stage("Writing the data set");
+            // The baselines read the samples, so they must stop first.
+            try (SampleFile samples = PublishedSamples.read(link, run, folder.path());
+                    baselines) {
+                dataset.write(samples);
+                DatasetCopies copies = findCopies(samples);
+                dataset.conclude(samples, copies);
+                screen.note("The data set is " + (dataset.hasCopies() ? "withheld in " : "written to ")
+                        + RunOutcome.shown(dataset.current().path()));
+                IntensityTable intensities = compareIntensities(samples);
+                outcome = report(samples, trainUNets(samples), copies, intensities);
             }
         } catch (CancellationException e) {
             return STOPPED;
@@ -147,7 +142,7 @@ public final class LocalRun {
         workers.roles().stream().filter(role -> !role.equals(SEGMENTER)).forEach(workers::start);
         stack.start();
         try (RunCatalog catalog = new RunCatalog(link)) {
-            await(() -> false, () -> catalog.find(run.name()).isPresent());
+            await(() -> catalog.find(run.name()).isPresent());
         }
     }
 
@@ -164,20 +159,20 @@ public final class LocalRun {
     }
 
     /** Follows what precedes the generator's first step: the sites' denoisers, and the new masks, which leave cores for the baselines. */
-    private void prepare(BooleanSupplier read) {
+    private void prepare() {
         BooleanSupplier areSitesReady = () -> recorder.areMasksBegun() || hasReached(1);
-        await(read, () -> recorder.areDenoisersBegun() || areSitesReady.getAsBoolean());
+        await(() -> recorder.areDenoisersBegun() || areSitesReady.getAsBoolean());
         if (!areSitesReady.getAsBoolean()) {
             screen.stage("Each site trains a denoiser on its own images");
             Instant worthKeeping = Instant.now().plus(MAX_DISCARDED_WORK);
-            await(read, () -> {
+            await(() -> {
                 if (!folder.hasBegun() && Instant.now().isAfter(worthKeeping)) {
                     folder.markBegun();
                 }
                 return recorder.showDenoisers(screen) || areSitesReady.getAsBoolean();
             });
             screen.stage("Each site checks that its denoiser has learnt those images, but not memorised them");
-            await(read, areSitesReady);
+            await(areSitesReady);
         }
         sites.forEach(site -> site.denoiserWarning().ifPresent(screen::note));
         if (folder.local().scoring() != Scoring.SYNTHETIC_ONLY) {
@@ -190,7 +185,7 @@ public final class LocalRun {
                     run.generator().realMasks()
                             ? "The generator reads the sites' masks"
                             : "The generator makes new masks from the shapes in the sites' masks");
-            await(read, () -> {
+            await(() -> {
                 recorder.showMasks(screen);
                 return hasReached(1);
             });
@@ -198,25 +193,25 @@ public final class LocalRun {
         folder.markBegun();
     }
 
-    private void trainGenerator(BooleanSupplier read) {
+    private void trainGenerator() {
         long draftSteps = run.draftSteps();
         if (draftSteps > 0) {
             screen.stage("The generator learns to draft an image for a mask, from the denoisers' answers");
-            showSteps(read, 0, draftSteps);
+            showSteps(0, draftSteps);
         }
         screen.stage("The generator learns " + (draftSteps > 0 ? "to refine its drafts" : "to make an image for a mask")
                 + ", from the gradients of the sites' discriminators");
-        showSteps(read, draftSteps, run.steps());
+        showSteps(draftSteps, run.steps());
         screen.stage("The generator makes the synthetic images");
-        await(read, () -> {
+        await(() -> {
             recorder.showPublishing(screen);
             return workers.isDone(GENERATOR);
         });
     }
 
-    private void showSteps(BooleanSupplier read, long from, long to) {
+    private void showSteps(long from, long to) {
         String unit = run.mode().name().toLowerCase(Locale.ROOT) + " steps";
-        await(read, () -> {
+        await(() -> {
             screen.progress(unit, Math.max(0, Math.min(to, recorder.step()) - from), to - from, "");
             return hasReached(to);
         });
@@ -251,7 +246,7 @@ public final class LocalRun {
     }
 
     /** Returns the scores, starting with that of the U-Net on the synthetic images. */
-    private List<UNetScore> trainUNets(BooleanSupplier read, SampleFile samples) {
+    private List<UNetScore> trainUNets(SampleFile samples) {
         workers.start(SEGMENTER);
         if (folder.local().scoring() == Scoring.EACH_SITE_PRETRAINED) {
             baselines.addCombined(data, samples.samples());
@@ -259,27 +254,27 @@ public final class LocalRun {
         screen.stage("Scoring the data set: U-Nets learn to segment, from synthetic or from real images");
         baselines.useCores(Runtime.getRuntime().availableProcessors());
         long each = run.segmentation().steps();
-        await(read, () -> {
+        await(() -> {
             long done = baselines.steps() + (workers.isDone(SEGMENTER) ? each : recorder.segmentationStep());
             screen.progress("steps", done, each * (baselines.count() + 1), "");
             return recorder.round() >= 0 || workers.isDone(SEGMENTER);
         });
         if (run.hasRounds()) {
-            followRounds(read);
+            followRounds();
         }
         List<UNetScore> scores = new ArrayList<>(data.scoresIn(folder.stateOf(SEGMENTER)));
-        await(read, baselines::areDone);
+        await(baselines::areDone);
         scores.addAll(baselines.finished());
         baselines.close();
         return scores;
     }
 
-    private void followRounds(BooleanSupplier read) {
+    private void followRounds() {
         screen.stage("Each site compares the synthetic U-Net with its own, on its real patients");
-        await(read, () -> recorder.round() > RoundNetwork.VALIDATION || workers.isDone(SEGMENTER));
+        await(() -> recorder.round() > RoundNetwork.VALIDATION || workers.isDone(SEGMENTER));
         baselines.addOwn(folder);
         screen.stage("The sites fine-tune the U-Net, and the centre averages their weights");
-        await(read, () -> {
+        await(() -> {
             screen.progress(
                     "rounds",
                     Math.max(0, recorder.round() - 1),
@@ -289,8 +284,8 @@ public final class LocalRun {
         });
     }
 
-    /** Polls until {@code isOver} is true and {@code read} returns false, meaning that no records are left. */
-    private void await(BooleanSupplier read, BooleanSupplier isOver) {
+    /** Polls until {@code isOver} is true, and the recorder has no events left. */
+    private void await(BooleanSupplier isOver) {
         while (true) {
             requireNotStopped();
             stack.broker().requireHealthy();
@@ -299,7 +294,7 @@ public final class LocalRun {
                 sites.forEach(site -> site.requireAvailable(workers.isDone(site.role())));
             }
             boolean wasOver = isOver.getAsBoolean();
-            if (!read.getAsBoolean()) {
+            if (!recorder.update()) {
                 if (wasOver) {
                     return;
                 }

@@ -9,6 +9,7 @@ import java.util.function.Function;
 import org.asyndgan.base.Progress;
 import org.asyndgan.cli.plan.LocalData;
 import org.asyndgan.cli.progress.Screen;
+import org.asyndgan.protocol.RunEvent;
 import org.asyndgan.runtime.Worker;
 import org.asyndgan.runtime.setting.WorkerArguments;
 
@@ -23,9 +24,15 @@ final class LocalWorkers implements AutoCloseable {
     private final Function<List<String>, WorkerArguments> parser;
     private final Map<String, WorkerThread> started = new LinkedHashMap<>();
     private final Screen screen;
+    private final RunEvent.Listener listener;
 
     LocalWorkers(
-            WorkerCommands commands, LocalData data, Function<List<String>, WorkerArguments> parser, Screen screen) {
+            WorkerCommands commands,
+            LocalData data,
+            Function<List<String>, WorkerArguments> parser,
+            Screen screen,
+            RunEvent.Listener listener) {
+        this.listener = listener;
         this.screen = screen;
         this.commands = commands;
         this.byRole = commands.byRole(data);
@@ -44,7 +51,7 @@ final class LocalWorkers implements AutoCloseable {
                 role,
                 stop -> {
                     Progress.showOn((unit, done, total) -> screen.background(unit + " (" + role + ")", done, total));
-                    return Worker.runEmbedded(stop, kind, arguments);
+                    return Worker.runEmbedded(stop, kind, arguments, listener);
                 },
                 commands.folder().log(role));
         started.put(role, thread);

@@ -2,6 +2,8 @@ package org.asyndgan.cli.run;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
 import org.asyndgan.cli.plan.LocalData;
 import org.asyndgan.cli.plan.RunFolder;
@@ -21,27 +23,43 @@ import org.asyndgan.segmentation.algorithm.RoundResult;
 import org.asyndgan.segmentation.algorithm.SampleFile;
 import org.asyndgan.unet.UNetScore;
 
-/** Records the events of a local run, and builds its progress and report from them. */
-final class RunRecorder {
+/** Records the events of a local run, and builds its progress and report from them. Only {@link #accept} is thread-safe. */
+final class RunRecorder implements RunEvent.Listener {
 
     private final RunSettings run;
     private final LocalData data;
     private final Instant start = Instant.now();
+    private final Queue<RunEvent> unseen = new ConcurrentLinkedQueue<>();
+    private final DatasetWarnings warnings;
     private final TrainingWatch watch = new TrainingWatch();
     private final Consumer<String> notes;
 
     /** Creates a recorder that passes messages about events that need attention to {@code notes}. */
-    RunRecorder(RunSettings run, LocalData data, Consumer<String> notes) {
+    RunRecorder(RunFolder folder, LocalData data, Consumer<String> notes) {
         this.notes = notes;
-        this.run = run;
+        this.run = folder.run();
         this.data = data;
+        this.warnings = new DatasetWarnings(folder);
+        warnings.read().forEach(text -> watch.see(new RunEvent.DatasetWarning(text)));
     }
 
-    /** Records the events, and returns whether there were any. */
-    boolean add(List<RunEvent> events) {
-        events.forEach(watch::see);
-        events.forEach(event -> TrainingWatch.noteOf(event).ifPresent(notes));
-        return !events.isEmpty();
+    @Override
+    public void accept(RunEvent event) {
+        unseen.add(event);
+    }
+
+    /** Records the events that have arrived, and returns whether there were any. */
+    boolean update() {
+        boolean hasEvents = !unseen.isEmpty();
+        List<String> before = watch.datasetWarnings();
+        for (RunEvent event = unseen.poll(); event != null; event = unseen.poll()) {
+            watch.see(event);
+            TrainingWatch.noteOf(event).ifPresent(notes);
+        }
+        if (!watch.datasetWarnings().equals(before)) {
+            warnings.write(watch.datasetWarnings());
+        }
+        return hasEvents;
     }
 
     long step() {

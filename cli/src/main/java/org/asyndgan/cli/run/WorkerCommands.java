@@ -40,7 +40,7 @@ public record WorkerCommands(LocalStack stack, RunFolder folder) {
     }
 
     /** Builds a command line from a subcommand, its flags, the common flags and the properties that apply to it. */
-    List<String> of(String subcommand, List<String> flags) {
+    public List<String> of(String subcommand, List<String> flags) {
         List<String> command = new ArrayList<>(List.of(
                 subcommand,
                 "--run=" + folder.run().name(),

@@ -28,7 +28,6 @@ import org.asyndgan.discriminator.approval.AuditEntry;
 import org.asyndgan.discriminator.approval.AuditEvent;
 import org.asyndgan.discriminator.approval.AuditLog;
 import org.asyndgan.discriminator.worker.DiscriminatorWorker;
-import org.asyndgan.generator.worker.GeneratorWorker;
 import org.asyndgan.kafka.SharedStack;
 import org.asyndgan.kafka.codec.SchemaRegistry;
 import org.asyndgan.kafka.codec.Topic;
@@ -38,10 +37,12 @@ import org.asyndgan.kafka.log.LinkSettings;
 import org.asyndgan.kafka.log.LogReader;
 import org.asyndgan.localstack.LocalStack;
 import org.asyndgan.protocol.FoldRecord;
+import org.asyndgan.protocol.RunEvent;
 import org.asyndgan.protocol.RunEvent.SiteChanged;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SiteId;
 import org.asyndgan.protocol.SiteManifest;
+import org.asyndgan.runtime.Worker;
 import org.asyndgan.runtime.setting.WorkerArguments;
 import org.asyndgan.runtime.telemetry.Telemetry;
 import org.junit.jupiter.api.Tag;
@@ -81,6 +82,7 @@ class ApprovalIT {
                     "discriminator.width",
                     4));
 
+    private final List<RunEvent> events = new CopyOnWriteArrayList<>();
     private LinkSettings link;
     private CompletableFuture<Integer> generator;
 
@@ -94,7 +96,7 @@ class ApprovalIT {
                 stack.broker().bootstrapServers(), stack.registry().url());
         Topics topics = link.topics(RUN);
         RunAdmin.open(link, RUN, List.of(APPROVES, DECLINES, FORBIDS));
-        generator = start(() -> GeneratorWorker.run(arguments(Map.of())));
+        generator = start(() -> Worker.run("generator", arguments(Map.of()), (RunEvent.Listener) events::add));
         var approves = site(APPROVES, Map.of());
         var declines = site(DECLINES, Map.of());
         var forbids = site(FORBIDS, Map.of("asyndgan.site-policy.allow", "steps=1..2"));
@@ -117,7 +119,7 @@ class ApprovalIT {
         until(() -> centreKnows("mercy paused"));
         assertThat(read(topics.masks(APPROVES))).isEmpty();
         runs(0, DECLINES, "pause");
-        until(() -> read(topics.events()).toString().contains("ADG-438"));
+        until(() -> events.toString().contains("ADG-438"));
         var log = new ListAppender<ILoggingEvent>();
         log.list = new CopyOnWriteArrayList<>();
         log.start();
@@ -161,9 +163,9 @@ class ApprovalIT {
         assertThat(runs(0, APPROVES)).containsPattern("pilot +closed");
     }
 
-    /** Whether the generator has published an event that matches "site state reason". */
+    /** Whether the generator has reported an event that matches "site state reason". */
     private boolean centreKnows(String pattern) {
-        return read(link.topics(RUN).events()).stream()
+        return events.stream()
                 .anyMatch(event -> event instanceof SiteChanged change
                         && String.join(
                                         " ",

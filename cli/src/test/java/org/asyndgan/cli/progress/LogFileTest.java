@@ -7,7 +7,6 @@ import ch.qos.logback.classic.joran.JoranConfigurator;
 import ch.qos.logback.classic.util.LogbackMDCAdapter;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -30,17 +29,6 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 class LogFileTest {
-
-    @Test
-    void aChildProcessFindsItsLogConfigurationAndFile() throws IOException {
-        assertThat(configuration(LogFile.ofChild().get(0))).contains("<configuration");
-
-        var inForeground = LogFile.ofChild(Path.of("runs", "first", "logs", "replay.log"));
-        String[] file = inForeground.get(1).substring("-D".length()).split("=", 2);
-        assertThat(configuration(inForeground.get(0))).contains("<defaultValue>${" + file[0] + "}");
-        assertThat(file[1])
-                .isEqualTo(Path.of("runs", "first", "logs", "replay.log").toString());
-    }
 
     @Test
     void aLogAndItsNewFolderAreOwnerOnly(@TempDir Path folder) throws IOException {
@@ -141,12 +129,5 @@ class LogFileTest {
 
         assertThat(printed).contains("john-poe.png", "ADG-206");
         assertThat(folder.resolve("command.log")).content().contains("ADG-206").doesNotContain("john-poe");
-    }
-
-    private static String configuration(String argument) throws IOException {
-        String resource = argument.substring("-Dlogback.configurationFile=".length());
-        try (InputStream in = LogFileTest.class.getClassLoader().getResourceAsStream(resource)) {
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-        }
     }
 }

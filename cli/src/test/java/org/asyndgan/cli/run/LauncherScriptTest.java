@@ -9,7 +9,6 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
-import org.asyndgan.cli.plan.RunFolder;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -162,9 +161,9 @@ class LauncherScriptTest {
 
         Path home = clone.resolve("asyndgan-" + Files.getAttribute(clone, "unix:uid"));
         assertThat(Files.getPosixFilePermissions(home)).isEqualTo(PosixFilePermissions.fromString("rwx------"));
-        assertThat(Launcher.inherited(output.lines().toList()))
+        assertThat(output.lines())
                 .contains("-Duser.home=" + home)
-                .endsWith("-Xmx8g", "-Dtwo=a b");
+                .containsSequence("-Xmx8g", "-agentlib:jdwp", "-Dtwo=a b", "org.asyndgan.cli.Asyndgan");
     }
 
     @ParameterizedTest
@@ -199,18 +198,6 @@ class LauncherScriptTest {
         assertThat(builder.start().getInputStream())
                 .asString(StandardCharsets.UTF_8)
                 .contains("org.asyndgan.launcher = ./asyndgan");
-    }
-
-    @Test
-    void startsAWorkerWithTheUsersCollector() {
-        RunFolder folder = RunFolder.create(clone, "first");
-        // Java chooses this collector on no machine by itself.
-        var launcher = new Launcher(folder, List.of("-XX:+UseParallelGC", "-Xlog:gc", "--dry-run"));
-
-        WorkerProcess worker = launcher.start("site", List.of("site"));
-        ProcessHandle.of(worker.pid()).ifPresent(process -> process.onExit().join());
-
-        assertThat(folder.log("site")).content().contains("Using Parallel");
     }
 
     /** The first line that {@code ./asyndgan --version} prints on such a machine. */

@@ -1,10 +1,16 @@
 package org.asyndgan.protocol;
 
 /**
- * The progress of the generator or the trainer, for the console of a local run. It does not affect training, and may be
- * lost. Sites send none.
+ * The progress of the generator or the trainer, for the console of a local run. It does not affect training, and never
+ * leaves the process.
  */
 public sealed interface RunEvent {
+
+    /** Receives the events of a worker on that worker's thread, so it must not block. */
+    @FunctionalInterface
+    interface Listener {
+        void accept(RunEvent event);
+    }
 
     /** The generator has started at this step, or has taken it. */
     record Stepped(long step) implements RunEvent {}

@@ -3,7 +3,6 @@ package org.asyndgan.runtime;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.asyndgan.kafka.Resources;
-import org.asyndgan.kafka.link.LossyOutbox;
 import org.asyndgan.kafka.log.LinkSettings;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SiteId;
@@ -54,10 +53,10 @@ public final class RunContext implements AutoCloseable {
         return StateFolder.open(properties.stateOf(run, worker), run);
     }
 
-    /** Returns the telemetry for this run. Only that of the centre's workers publishes events. */
+    /** Returns the telemetry for this run. */
     public Telemetry telemetry() {
         if (telemetry == null) {
-            telemetry = local.publishingTo(site.isPresent() ? event -> {} : own(new LossyOutbox(link, run))::send);
+            telemetry = local.forRun();
         }
         return telemetry;
     }

@@ -9,6 +9,7 @@ import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.Progress;
 import org.asyndgan.nn.backend.Engine;
+import org.asyndgan.protocol.RunEvent;
 import org.asyndgan.runtime.setting.EffectiveSettings;
 import org.asyndgan.runtime.setting.EngineProperties;
 import org.asyndgan.runtime.setting.HttpProperties;
@@ -71,9 +72,10 @@ public final class Worker {
     }
 
     /** Runs a worker beside others in this JVM, without printing. Returns the error message if it fails. */
-    public static Optional<String> runEmbedded(StopSignal stop, String kind, WorkerArguments arguments) {
+    public static Optional<String> runEmbedded(
+            StopSignal stop, String kind, WorkerArguments arguments, RunEvent.Listener listener) {
         try {
-            work(stop, kind, arguments);
+            work(stop, kind, arguments, listener);
             return Optional.empty();
         } catch (Throwable e) {
             String message = logFailure(kind, e);

@@ -29,7 +29,6 @@ final class SegmenterTelemetry implements SnapshotSchedule.Observer {
             .health("received {samples} of {expected} samples", "the remaining samples");
     private static final EventType TRAINING = EventType.info("training");
     private static final EventType TRAINED = EventType.info("trained")
-            .every(10)
             .logEvery(100)
             .counter("asyndgan.segmenter.steps")
             .gauge("asyndgan.segmenter.step", STEP)

@@ -85,7 +85,7 @@ class SegmenterTaskTest implements SampleInbox {
         }
 
         assertThat(writtenSamples).isEqualTo(SAMPLES);
-        assertThat(events).containsExactly(new Trained(1), new Round(RUN.finalRound()));
+        assertThat(events).startsWith(new Trained(1), new Trained(2)).endsWith(new Round(RUN.finalRound()));
         assertThat(meters.counter("asyndgan.segmenter.steps").count()).isEqualTo(STEPS);
         assertThat(NetworkFile.read(folder.resolve("state/network.safetensors")).run())
                 .contains(RUN);

@@ -5,6 +5,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -40,6 +43,8 @@ public final class Migrations {
 
     /** Where formats 1 and 2 store the Dice scores of a denoiser's style check. Format 3 stores its verdict. */
     private static final String STYLE_SCORES = "styleOrNull";
+
+    private static final Pattern LOGGED_WARNING = Pattern.compile(" Telemetry DatasetWarning .*?reason=(.*)");
 
     private Migrations() {}
 
@@ -95,9 +100,23 @@ public final class Migrations {
 
     /** The names of the topics that a run of this format has beside the current ones, and that may hold a site's data. */
     public static List<String> retiredTopics(int format, String federation, String run, String site) {
-        return format >= 2
+        String ofCentre = federation + ".events.centre." + run;
+        return switch (format) {
+            case 1 -> List.of(ofCentre, federation + ".events." + site + "." + run, federation + ".previews." + run);
+            case 2 -> List.of(ofCentre);
+            default -> List.of();
+        };
+    }
+
+    /** The generator's warnings about the data set of a local run that has no file of them. Before format 3, its log has them. */
+    public static List<String> datasetWarnings(int format, Supplier<List<String>> generatorLog) {
+        return format >= 3
                 ? List.of()
-                : List.of(federation + ".events." + site + "." + run, federation + ".previews." + run);
+                : generatorLog.get().stream()
+                        .map(LOGGED_WARNING::matcher)
+                        .filter(Matcher::find)
+                        .map(line -> line.group(1))
+                        .toList();
     }
 
     /** Returns the fields of a site's profile, without its format. */

@@ -41,7 +41,7 @@ public final class Topic<T> {
         return Math.toIntExact(FRAME_BYTES + codec.payloadBytes());
     }
 
-    /** The record key; empty for events and dead letters. */
+    /** The record key; empty for dead letters. */
     public Optional<String> key(T value) {
         return Optional.ofNullable(codec.key(value));
     }

@@ -11,7 +11,6 @@ import org.asyndgan.schemas.MaskMessage;
 import org.asyndgan.schemas.NetworkMessage;
 import org.asyndgan.schemas.ReplyMessage;
 import org.asyndgan.schemas.RevocationMessage;
-import org.asyndgan.schemas.RunEventMessage;
 import org.asyndgan.schemas.RunMessage;
 import org.asyndgan.schemas.SampleMessage;
 
@@ -37,8 +36,6 @@ public enum TopicKind {
     NETWORKS(NetworkMessage.getClassSchema(), Retention.ALL),
     /** Site to trainer: scores and, if its staff agree, fine-tuned weights. */
     REPLIES(ReplyMessage.getClassSchema(), Retention.ALL),
-    /** Generator and trainer to the console of a local run: their progress. */
-    EVENTS(RunEventMessage.getClassSchema(), Retention.RECENT),
     /** Generator and sites to operators: rejected records. */
     DEAD(DeadLetterMessage.getClassSchema(), Retention.RECENT);
 

@@ -8,7 +8,6 @@ import org.asyndgan.imaging.dataset.SiteName;
 import org.asyndgan.protocol.FoldRecord;
 import org.asyndgan.protocol.RoundNetwork;
 import org.asyndgan.protocol.RoundReply;
-import org.asyndgan.protocol.RunEvent;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.RunStatus;
 import org.asyndgan.protocol.SharedMask;
@@ -26,7 +25,7 @@ import org.asyndgan.protocol.SyntheticSample;
  */
 public record Topics(String federation, RunSettings run) {
 
-    /** The name used in place of a site in the centre's event and dead-letter topics. */
+    /** The name used in place of a site in the centre's dead-letter topic. */
     public static final String CENTRE = SiteName.CENTRE;
 
     public Topics {
@@ -97,11 +96,6 @@ public record Topics(String federation, RunSettings run) {
         return of(TopicKind.REPLIES, Optional.of(site), new ReplyCodec(new WeightCodec(run)));
     }
 
-    /** The events of the generator and the trainer. */
-    public Topic<RunEvent> events() {
-        return of(TopicKind.EVENTS, Optional.empty(), new EventCodec());
-    }
-
     /** The generator's dead letters. */
     public Topic<DeadLetter> dead() {
         return of(TopicKind.DEAD, Optional.empty(), new DeadLetterCodec(Optional.empty()));
@@ -120,7 +114,7 @@ public record Topics(String federation, RunSettings run) {
     /** All topics that a run with these sites needs, including the two federation-wide topics. */
     public List<Topic<?>> all(Collection<SiteId> sites) {
         List<Topic<?>> all =
-                new ArrayList<>(List.of(runs(federation), revoked(federation), journal(), samples(), events(), dead()));
+                new ArrayList<>(List.of(runs(federation), revoked(federation), journal(), samples(), dead()));
         sites.forEach(site -> all.addAll(ofSite(site)));
         return all;
     }

@@ -22,11 +22,14 @@ import org.asyndgan.kafka.log.LogReader;
  * @param entries oldest first; a letter that was written again after a restart appears once
  * @param invalid number of records that are not valid dead letters or that impersonate another site
  */
-public record DeadLetters(String run, List<RunTail.Entry<DeadLetter>> entries, int invalid) {
+public record DeadLetters(String run, List<Entry> entries, int invalid) {
 
     public DeadLetters {
         entries = List.copyOf(entries);
     }
+
+    /** A letter with the time at which the broker stored it. */
+    public record Entry(Instant at, DeadLetter value) {}
 
     /**
      * Reads the last {@code limit} records of each topic and keeps the latest {@code limit} overall.
@@ -35,7 +38,7 @@ public record DeadLetters(String run, List<RunTail.Entry<DeadLetter>> entries, i
      * @throws org.asyndgan.kafka.TransportException ADG-130 if there is no such run
      */
     public static DeadLetters latest(LinkSettings link, Optional<String> run, int limit) {
-        Map<DeadLetter, RunTail.Entry<DeadLetter>> letters = new LinkedHashMap<>();
+        Map<DeadLetter, Entry> letters = new LinkedHashMap<>();
         AtomicInteger invalid = new AtomicInteger();
         String name;
         try (var catalog = new RunCatalog(link);
@@ -52,12 +55,12 @@ public record DeadLetters(String run, List<RunTail.Entry<DeadLetter>> entries, i
                     registry.read(topic, record.value())
                             .valid()
                             .ifPresentOrElse(
-                                    letter -> letters.putIfAbsent(letter, new RunTail.Entry<>(at, letter)),
+                                    letter -> letters.putIfAbsent(letter, new Entry(at, letter)),
                                     invalid::incrementAndGet);
                 });
             }
         }
-        var oldestFirst = letters.values().stream().sorted(Comparator.comparing(RunTail.Entry::at));
+        var oldestFirst = letters.values().stream().sorted(Comparator.comparing(Entry::at));
         return new DeadLetters(
                 name, oldestFirst.skip(Math.max(0, letters.size() - limit)).toList(), invalid.get());
     }

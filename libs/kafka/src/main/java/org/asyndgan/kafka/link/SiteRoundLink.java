@@ -1,7 +1,6 @@
 package org.asyndgan.kafka.link;
 
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.asyndgan.kafka.Resources;
@@ -29,8 +28,7 @@ public final class SiteRoundLink implements SiteRoundLog, AutoCloseable {
     public SiteRoundLink(LinkSettings link, RunSettings run, SiteId site) {
         this.replies = link.topics(run).replies(site);
         try {
-            networks =
-                    resources.add(new RunTail<>(link, List.of(link.topics(run).networks(site))));
+            networks = resources.add(new RunTail<>(link, link.topics(run).networks(site)));
             registry = resources.add(new SchemaRegistry(link.registry()));
             scanner = resources.add(
                     LogReader.scanning(link.broker().forRecordsOf(replies.maxBytes()), replies.name() + "-own"));

@@ -117,7 +117,7 @@ public final class TopicProvisioner implements AutoCloseable {
                 ", or lower segmentation.width or segmentation.depth in the run file, because a record holds a whole U-Net";
             case SYNTHETIC, GRADIENTS -> ", or lower batchSize or the size of its images in the run file";
             case MASKS, SAMPLES -> ", or lower image.size in the run file";
-            case RUNS, REVOKED, SITES, JOURNAL, EVENTS, DEAD -> "";
+            case RUNS, REVOKED, SITES, JOURNAL, DEAD -> "";
         };
         return new TransportException(
                 ErrorCode.RECORD_TOO_LARGE,

@@ -43,15 +43,6 @@ import org.asyndgan.protocol.PatientCount;
 import org.asyndgan.protocol.Rejection;
 import org.asyndgan.protocol.RoundNetwork;
 import org.asyndgan.protocol.RoundReply;
-import org.asyndgan.protocol.RunEvent;
-import org.asyndgan.protocol.RunEvent.DatasetWarning;
-import org.asyndgan.protocol.RunEvent.MasksMade;
-import org.asyndgan.protocol.RunEvent.Published;
-import org.asyndgan.protocol.RunEvent.Round;
-import org.asyndgan.protocol.RunEvent.SiteChanged;
-import org.asyndgan.protocol.RunEvent.Stalled;
-import org.asyndgan.protocol.RunEvent.Stepped;
-import org.asyndgan.protocol.RunEvent.Trained;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.RunStatus;
 import org.asyndgan.protocol.SampleOrigin;
@@ -225,22 +216,6 @@ class RoundTripIT {
     @Property(tries = 100)
     void samples(@ForAll("samples") SyntheticSample sample) {
         assertRoundTrips(topics.samples(), sample);
-    }
-
-    @Property(tries = 100)
-    void events(@ForAll("ids") String word, @ForAll("counts") long number) {
-        List<RunEvent> all = List.of(
-                new Stepped(number),
-                new SiteChanged(MERCY, Participation.COPY_ALARM),
-                new Stalled(word),
-                new DatasetWarning("\u20ac".repeat(4096)),
-                new MasksMade(1, 2),
-                new Published(1, 2),
-                new Trained(number),
-                new Round(2));
-
-        assertThat(all).hasSameSizeAs(RunEvent.class.getPermittedSubclasses());
-        all.forEach(event -> assertRoundTrips(topics.events(), event));
     }
 
     @Property(tries = 100)

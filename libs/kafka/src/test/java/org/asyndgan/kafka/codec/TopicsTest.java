@@ -22,7 +22,6 @@ class TopicsTest {
                         "f.revoked",
                         "f.journal.r-1",
                         "f.samples.r-1",
-                        "f.events.centre.r-1",
                         "f.dead.centre.r-1",
                         "f.sites.st_mary.r-1",
                         "f.masks.st_mary.r-1",
@@ -36,12 +35,7 @@ class TopicsTest {
     @Test
     void findTheSitesOfThisRunAlone() {
         assertThat(topics.sitesAmong(List.of(
-                        "f.runs",
-                        "f.events.centre.r-1",
-                        "f.masks.st_mary.r-1",
-                        "f.dead.st_mary.r-1",
-                        "f.masks.a.r-10",
-                        "g.masks.b.r-1")))
+                        "f.runs", "f.masks.st_mary.r-1", "f.dead.st_mary.r-1", "f.masks.a.r-10", "g.masks.b.r-1")))
                 .containsExactly(ST_MARY);
     }
 

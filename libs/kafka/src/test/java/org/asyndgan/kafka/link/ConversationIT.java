@@ -21,7 +21,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.asyndgan.kafka.log.LogReader;
-import org.asyndgan.protocol.RunEvent.Stepped;
 import org.asyndgan.protocol.SharedMask;
 import org.asyndgan.protocol.SiteId;
 import org.asyndgan.protocol.SyntheticSample;
@@ -183,19 +182,11 @@ class ConversationIT {
     }
 
     @Test
-    void watchersSeeTheValidEventsThatWereSentBeforeTheOutboxClosed() {
-        run.write(run.topics.events(), null, garbage());
-        LossyOutbox centre = run.open(new LossyOutbox(run.link, SETTINGS));
-        centre.send(new Stepped(1));
+    void aTailSkipsAnUnreadableRecord() {
+        run.write(run.topics.journal(), null, garbage());
+        run.write(run.topics.journal(), List.of(fold(0)));
 
-        assertThat(atLeast(1, run.open(RunTail.events(run.link, SETTINGS))::poll))
-                .containsExactly(new Stepped(1));
-
-        centre.send(new Stepped(2));
-        centre.close();
-        centre.send(new Stepped(3));
-        run.generator().commit(fold(0), List.of());
-        assertThat(atLeast(3, run.open(RunTail.journalAndEvents(run.link, SETTINGS))::poll))
-                .containsExactlyInAnyOrder(fold(0), new Stepped(1), new Stepped(2));
+        assertThat(atLeast(1, run.open(new RunTail<>(run.link, run.topics.journal()))::poll))
+                .containsExactly(fold(0));
     }
 }

@@ -124,7 +124,7 @@ class InvalidRecordsIT {
         DeadLetters latest = run.deadLetters(2);
         assertThat(latest.invalid()).isOne();
         assertThat(latest.entries())
-                .extracting(RunTail.Entry::value)
+                .extracting(DeadLetters.Entry::value)
                 .containsExactly(
                         new DeadLetter(run.topics.masks(MERCY).name(), 5, Optional.of(MERCY), ODD),
                         new DeadLetter(run.topics.synthetic(MERCY).name(), 7, Optional.of(MERCY), refused));

@@ -6,7 +6,7 @@ import java.util.List;
 import org.slf4j.event.Level;
 
 /**
- * Defines how one type of event affects the log, the meters, health and Kafka.
+ * Defines how one type of event affects the log, the meters and health.
  *
  * <p>Each type is built once, as a constant. A meter takes its value from an event field and is not updated if the
  * field is absent. A label is a field name or a constant such as {@code of=real}. In text templates,
@@ -18,7 +18,6 @@ public final class EventType {
     final Level level;
     final List<Effect> effects = new ArrayList<>();
     int logEvery = 1;
-    int publishEvery = 1;
 
     private EventType(String name, Level level) {
         this.name = name;
@@ -41,12 +40,6 @@ public final class EventType {
     public EventType logEvery(int n) {
         logEvery = n;
         return this;
-    }
-
-    /** Logs and publishes only the first event and every n-th. Meters and health still see every event. */
-    public EventType every(int n) {
-        publishEvery = n;
-        return logEvery(n);
     }
 
     /** Counts the events. */

@@ -9,7 +9,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
-import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.asyndgan.protocol.RunEvent;
@@ -17,7 +16,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.spi.LoggingEventBuilder;
 
-/** Routes events to the log, meters, health and Kafka, as defined by their {@link EventType}. Not thread-safe. */
+/** Routes events to the log, meters, health and a listener, as defined by their {@link EventType}. Not thread-safe. */
 @Singleton
 public final class Telemetry {
 
@@ -25,28 +24,28 @@ public final class Telemetry {
     private static final Pattern PLACEHOLDER = Pattern.compile("\\{(\\w+)}");
     private static final String STEP = "step";
 
-    private final Consumer<RunEvent> outbox;
+    private final RunEvent.Listener listener;
     private final Meters meters;
     private final WorkerHealth health;
     private final Map<EventType, Long> counts = new HashMap<>();
     private long step;
     private boolean hasStep;
 
-    /** Creates the process-wide instance, which publishes nothing. */
+    /** Creates a worker's instance. Only the workers of a local run have a listener. */
     @Inject
-    Telemetry(Meters meters, WorkerHealth health) {
-        this(event -> {}, meters, health);
+    Telemetry(Optional<RunEvent.Listener> listener, Meters meters, WorkerHealth health) {
+        this(listener.orElse(_ -> {}), meters, health);
     }
 
-    public Telemetry(Consumer<RunEvent> outbox, Meters meters, WorkerHealth health) {
-        this.outbox = outbox;
+    public Telemetry(RunEvent.Listener listener, Meters meters, WorkerHealth health) {
+        this.listener = listener;
         this.meters = meters;
         this.health = health;
     }
 
-    /** Returns an instance for one run, which publishes to the target. */
-    public Telemetry publishingTo(Consumer<RunEvent> target) {
-        return new Telemetry(target, meters, health);
+    /** Returns an instance for one run, with its own step and counts. */
+    public Telemetry forRun() {
+        return new Telemetry(listener, meters, health);
     }
 
     public WorkerHealth health() {
@@ -77,7 +76,7 @@ public final class Telemetry {
             return local(STEP, now);
         }
 
-        /** Sets what is written to Kafka for this event. */
+        /** Sets what the listener receives for this event. */
         public Event publishing(RunEvent event) {
             published = Optional.of(event);
             return this;
@@ -118,9 +117,7 @@ public final class Telemetry {
                 }
                 line.log(Character.toUpperCase(type.name.charAt(0)) + type.name.substring(1));
             }
-            if (count == 1 || count % type.publishEvery == 0) {
-                published.ifPresent(outbox);
-            }
+            published.ifPresent(listener::accept);
         }
 
         Optional<Double> number(String field) {

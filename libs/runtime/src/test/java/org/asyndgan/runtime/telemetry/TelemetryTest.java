@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
 class TelemetryTest {
 
     private static final EventType ANSWERED = EventType.info("answered")
-            .every(3)
+            .logEvery(3)
             .counter("answers", "site")
             .gauge("score", "real", "site", "of=real")
             .age("silence")
@@ -46,7 +46,7 @@ class TelemetryTest {
     }
 
     @Test
-    void oneEventGivesLogLineMeterHealthAndRecord() {
+    void oneEventGivesLogLineMeterHealthAndProgress() {
         telemetry
                 .event(ANSWERED)
                 .step(7)
@@ -66,7 +66,7 @@ class TelemetryTest {
     }
 
     @Test
-    void aLocalFieldReachesNeitherKafkaNorAMeter() {
+    void aLocalFieldReachesNeitherTheListenerNorAMeter() {
         telemetry.event(ANSWERED).local("real", 0.25).emit();
 
         assertThat(lines().get(0)).contains("0.25");
@@ -75,12 +75,12 @@ class TelemetryTest {
     }
 
     @Test
-    void countsTheEventsThatItDoesNotLogOrPublish() {
+    void countsTheEventsThatItDoesNotLog() {
         for (int step = 1; step <= 7; step++) {
             telemetry.event(ANSWERED).publishing(new Stepped(step)).emit();
         }
 
-        assertThat(published).containsExactly(new Stepped(1), new Stepped(3), new Stepped(6));
+        assertThat(published).hasSize(7);
         assertThat(lines()).hasSize(3);
         assertThat(registry.get("answers").counter().count()).isEqualTo(7);
     }

@@ -12,13 +12,12 @@ import org.asyndgan.cli.plan.LocalData;
 import org.asyndgan.cli.plan.LocalSettings;
 import org.asyndgan.cli.plan.RunFolder;
 import org.asyndgan.cli.plan.Scoring;
-import org.asyndgan.cli.run.Launcher;
 import org.asyndgan.cli.run.WorkerCommands;
-import org.asyndgan.cli.run.WorkerProcess;
 import org.asyndgan.kafka.link.RunAdmin;
 import org.asyndgan.kafka.log.LinkSettings;
 import org.asyndgan.localstack.LocalStack;
 import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.runtime.StopSignal;
 
 /**
  * Manages the workers of one run as child processes, which the caller starts and stops by role. The generator gets the
@@ -30,6 +29,7 @@ final class ManagedWorkers implements AutoCloseable {
 
     private final LinkSettings link;
     private final Launcher launcher;
+    private final WorkerCommands ofRun;
     private final Map<String, List<String>> commands;
     private final Map<String, WorkerProcess> started = new LinkedHashMap<>();
 
@@ -51,7 +51,7 @@ final class ManagedWorkers implements AutoCloseable {
         LocalData sites = LocalData.of(folder);
         this.link = RunFolder.link(stack);
         this.launcher = new Launcher(folder, javaOptions);
-        var ofRun = new WorkerCommands(stack, folder);
+        this.ofRun = new WorkerCommands(stack, folder);
         this.commands = ofRun.byRole(sites);
         ofRun.writeSecrets(sites);
         RunAdmin.open(link, run, sites.siteIds());
@@ -93,6 +93,16 @@ final class ManagedWorkers implements AutoCloseable {
     /** Returns the address of a worker's {@code /health} and {@code /prometheus}; empty until it is serving. */
     Optional<URI> endpoint(String role) {
         return started.get(role).endpoint();
+    }
+
+    /** The lines that a worker has logged since its latest start. */
+    List<String> lines(String role) {
+        return started.get(role).lines();
+    }
+
+    /** Replays the run in a process like the generator's, and returns whether every step gave the recorded weights. */
+    boolean isReplayEqual(StopSignal stop) {
+        return launcher.start("replay", ofRun.of("replay", List.of())).awaitExit(stop) == 0;
     }
 
     long pid(String role) {

@@ -7,7 +7,6 @@ import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -19,7 +18,6 @@ import java.util.zip.CRC32C;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.cli.plan.RunFolder;
-import org.asyndgan.cli.run.LocalReplay;
 import org.asyndgan.cli.run.WorkerCommands;
 import org.asyndgan.generator.algorithm.RunAudit;
 import org.asyndgan.kafka.Resources;
@@ -31,7 +29,6 @@ import org.asyndgan.kafka.link.RunTail;
 import org.asyndgan.kafka.log.LogReader;
 import org.asyndgan.localstack.LocalStack;
 import org.asyndgan.protocol.FoldRecord;
-import org.asyndgan.protocol.RunEvent.Trained;
 import org.asyndgan.protocol.SiteId;
 import org.asyndgan.runtime.StopSignal;
 import org.asyndgan.segmentation.algorithm.RoundResult;
@@ -45,6 +42,7 @@ final class Trial {
     static final String TRAINING = " denoiserStep=";
 
     private static final Duration MAX_STALL = Duration.ofMinutes(5);
+    private static final Pattern TRAINED = Pattern.compile(" Trained .*segmentationStep=(\\d+)");
     private static final Pattern REPLAYED = Pattern.compile("Started .*replayed=(\\d+)");
 
     private final LocalStack stack;
@@ -52,24 +50,20 @@ final class Trial {
     private final ManagedWorkers workers;
     private final StopSignal stop;
     private final MemoryGrowth memory = new MemoryGrowth();
-    private final RunTail<Object> tail;
+    private final RunTail<FoldRecord> journal;
     private final LogReader offsets;
     private final List<TrialResult.Hit> hits = new ArrayList<>();
     private int missed;
     private boolean hasBegun;
     private long step;
 
-    /** The latest step that the trainer's current process has reported. */
-    private long unetStep;
-
-    private Instant trainerStart = Instant.MIN;
-
     private Trial(LocalStack stack, TinyRun run, StopSignal stop, Resources resources) {
         this.stack = stack;
         this.run = run;
         this.stop = stop;
         this.workers = resources.add(run.workers(stack));
-        this.tail = resources.add(RunTail.journalAndEvents(workers.link(), run.settings()));
+        this.journal = resources.add(new RunTail<>(
+                workers.link(), workers.link().topics(run.settings()).journal()));
         this.offsets = resources.add(LogReader.scanning(workers.link().broker(), "trial"));
     }
 
@@ -110,7 +104,7 @@ final class Trial {
             case MASKS -> end(topics.masks(new SiteId(TinyRun.LARGEST_SITE)));
             case DRAFT, REFINER -> step;
             case PUBLISHING -> end(topics.samples());
-            case UNET -> unetStep;
+            case UNET -> unetStep();
             case ROUNDS -> end(topics.networks(new SiteId(TinyRun.LARGEST_SITE)));
         };
     }
@@ -140,21 +134,26 @@ final class Trial {
         if (progress(Phase.ROUNDS) > 0) {
             return Phase.ROUNDS;
         }
-        return unetStep == 0 && workers.isAlive(WorkerCommands.GENERATOR) ? Phase.PUBLISHING : Phase.UNET;
+        return unetStep() == 0 && workers.isAlive(WorkerCommands.GENERATOR) ? Phase.PUBLISHING : Phase.UNET;
     }
 
-    /** Reads the new journal records and events, and returns whether there were any. */
+    /** The latest step that the trainer's current process has logged: its first, and then every hundredth. */
+    private long unetStep() {
+        return TRAINED.matcher(String.join("\n", workers.lines(WorkerCommands.SEGMENTER)))
+                .results()
+                .mapToLong(line -> Long.parseLong(line.group(1)))
+                .max()
+                .orElse(0);
+    }
+
+    /** Reads the new journal records, and returns whether there were any. */
     private boolean read() {
-        List<RunTail.Entry<Object>> entries = tail.pollEntries();
-        for (RunTail.Entry<Object> entry : entries) {
-            if (entry.value() instanceof FoldRecord record) {
-                hasBegun = true;
-                step = record.made().step();
-            } else if (entry.value() instanceof Trained trained && entry.at().isAfter(trainerStart)) {
-                unetStep = trained.step();
-            }
+        List<FoldRecord> records = journal.poll();
+        if (!records.isEmpty()) {
+            hasBegun = true;
+            step = records.getLast().made().step();
         }
-        return !entries.isEmpty();
+        return !records.isEmpty();
     }
 
     private String logOf(String role) {
@@ -167,10 +166,10 @@ final class Trial {
 
     /** Waits until the condition holds or all workers have finished. */
     private void await(BooleanSupplier condition) {
-        long lastEvent = System.nanoTime();
+        long lastRecord = System.nanoTime();
         while (!condition.getAsBoolean() && !workers.isDone()) {
             if (read()) {
-                lastEvent = System.nanoTime();
+                lastRecord = System.nanoTime();
             }
             // The buffer of draft answers grows by design.
             if (step > run.settings().draftSteps() && step < run.settings().steps()) {
@@ -180,7 +179,7 @@ final class Trial {
             if (stop.isRequested()) {
                 throw new CodedException(ErrorCode.SOAK_STOPPED, "The soak test was stopped before it finished.");
             }
-            if (System.nanoTime() - lastEvent > MAX_STALL.toNanos()) {
+            if (System.nanoTime() - lastRecord > MAX_STALL.toNanos()) {
                 throw new CodedException(
                         ErrorCode.SOAK_STALLED,
                         "The run has been stalled at step " + step + " for " + MAX_STALL.toMinutes()
@@ -206,10 +205,6 @@ final class Trial {
             workers.kill(victim);
             workers.start(victim);
         }
-        if (victim.equals(WorkerCommands.SEGMENTER)) {
-            unetStep = 0;
-            trainerStart = Instant.now();
-        }
         hits.add(new TrialResult.Hit(phase, kill.kind(), kill.signal()));
         System.out.println(run.settings().name() + ", kill " + hits.size() + ": " + kill.signal() + " of " + victim
                 + " in phase " + phase + " at " + progress);
@@ -230,7 +225,7 @@ final class Trial {
                     replays.getCount(),
                     replays.getSum(),
                     RunAudit.of(run.settings(), log),
-                    new LocalReplay(run.folder()).isEqual(stack),
+                    workers.isReplayEqual(stop),
                     networkChecksum(finalModel()),
                     areRoundsComplete(),
                     memory.leaks());

@@ -14,23 +14,23 @@ import java.time.Duration;
 import java.util.function.BooleanSupplier;
 import org.asyndgan.cli.plan.RunFolder;
 import org.asyndgan.kafka.link.RunTail;
-import org.asyndgan.protocol.RunEvent;
-import org.asyndgan.protocol.RunEvent.Stepped;
+import org.asyndgan.protocol.FoldRecord;
 
-/** Observes the workers from outside, through events, logs and HTTP. */
+/** Observes the workers from outside, through the journal, logs and HTTP. */
 final class WorkerMonitor implements AutoCloseable {
 
     private static final HttpClient HTTP = HttpClient.newHttpClient();
 
     private final ManagedWorkers workers;
     private final RunFolder folder;
-    private final RunTail<RunEvent> events;
+    private final RunTail<FoldRecord> journal;
     private long step;
 
     WorkerMonitor(ManagedWorkers workers, RunFolder folder) {
         this.workers = workers;
         this.folder = folder;
-        this.events = RunTail.events(workers.link(), folder.run());
+        this.journal = new RunTail<>(
+                workers.link(), workers.link().topics(folder.run()).journal());
     }
 
     long step() {
@@ -48,16 +48,7 @@ final class WorkerMonitor implements AutoCloseable {
                     .as("the test timed out waiting for %s at step %d", what, step)
                     .isFalse();
             workers.requireHealthy();
-            readEvents();
-        }
-    }
-
-    /** Reads new events. */
-    void readEvents() {
-        for (RunEvent event : events.poll()) {
-            if (event instanceof Stepped stepped) {
-                step = stepped.step();
-            }
+            journal.poll().forEach(record -> step = record.made().step());
         }
     }
 
@@ -103,6 +94,6 @@ final class WorkerMonitor implements AutoCloseable {
 
     @Override
     public void close() {
-        events.close();
+        journal.close();
     }
 }

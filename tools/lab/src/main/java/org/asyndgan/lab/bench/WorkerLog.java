@@ -1,4 +1,4 @@
-package org.asyndgan.cli.run;
+package org.asyndgan.lab.bench;
 
 import java.io.IOException;
 import java.io.InputStream;

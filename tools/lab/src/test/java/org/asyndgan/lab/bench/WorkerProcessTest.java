@@ -1,4 +1,4 @@
-package org.asyndgan.cli.run;
+package org.asyndgan.lab.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

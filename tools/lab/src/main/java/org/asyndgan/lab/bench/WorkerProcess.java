@@ -1,4 +1,4 @@
-package org.asyndgan.cli.run;
+package org.asyndgan.lab.bench;
 
 import java.net.URI;
 import java.nio.file.Path;
@@ -11,7 +11,7 @@ import org.asyndgan.base.ErrorCode;
 import org.asyndgan.runtime.StopSignal;
 
 /** A worker's child process and its log file. */
-public final class WorkerProcess {
+final class WorkerProcess {
 
     /** The exit code after SIGKILL. */
     private static final int KILLED = 137;
@@ -31,16 +31,16 @@ public final class WorkerProcess {
         this.log = new WorkerLog(log, from);
     }
 
-    public boolean isAlive() {
+    boolean isAlive() {
         return process.isAlive();
     }
 
-    public boolean isDone() {
+    boolean isDone() {
         return !process.isAlive() && process.exitValue() == 0;
     }
 
     /** Fails with ADG-704 if the process has failed. */
-    public void requireHealthy() {
+    void requireHealthy() {
         if (!isAlive() && !isDone()) {
             String what = exitCode() == KILLED
                     ? " was killed (exit code " + KILLED + "), either manually or by the operating system"
@@ -62,32 +62,37 @@ public final class WorkerProcess {
         return message.endsWith(".") || message.endsWith(")") ? message : message + ".";
     }
 
-    public long pid() {
+    /** The lines that this process has logged. */
+    List<String> lines() {
+        return log.lines();
+    }
+
+    long pid() {
         return process.pid();
     }
 
-    public int exitCode() {
+    int exitCode() {
         return process.exitValue();
     }
 
     /** The address of {@code /health}, parsed from the log; empty until the worker is serving. */
-    public Optional<URI> endpoint() {
+    Optional<URI> endpoint() {
         return log.endpoint();
     }
 
     /** Sends SIGKILL and waits for the process to exit. */
-    public void kill() {
+    void kill() {
         process.destroyForcibly();
         awaitExit(LIMIT);
     }
 
     /** Sends SIGTERM; the worker saves its state first. */
-    public void requestStop() {
+    void requestStop() {
         process.destroy();
     }
 
     /** Waits for the process to exit, forwarding any stop signal, and returns its exit code. */
-    public int awaitExit(StopSignal stop) {
+    int awaitExit(StopSignal stop) {
         while (isAlive() && !stop.isRequested()) {
             stop.await(POLL);
         }
@@ -96,7 +101,7 @@ public final class WorkerProcess {
     }
 
     /** Waits for the process to exit, and kills it if the time limit expires. */
-    public void awaitExit(Duration limit) {
+    void awaitExit(Duration limit) {
         try {
             if (!process.waitFor(limit.toMillis(), TimeUnit.MILLISECONDS)) {
                 process.destroyForcibly().waitFor();

@@ -1,4 +1,4 @@
-package org.asyndgan.cli.run;
+package org.asyndgan.lab.bench;
 
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -9,7 +9,6 @@ import java.util.List;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.cli.plan.RunFolder;
-import org.asyndgan.cli.progress.LogFile;
 
 /**
  * Starts subcommands as child processes, with this process's Java runtime, class path and JVM options.
@@ -17,7 +16,7 @@ import org.asyndgan.cli.progress.LogFile;
  * <p>A child computes on one thread, so its results do not depend on the number of cores. It ignores Ctrl-C, which a
  * terminal sends to all processes at once: the parent stops its children in order.
  */
-public final class Launcher {
+final class Launcher {
 
     private static final String MAIN = "org.asyndgan.cli.Asyndgan";
     private static final String IGNORE_SIGNALS = "trap '' INT HUP; exec \"$@\"";
@@ -36,12 +35,8 @@ public final class Launcher {
     private final RunFolder folder;
     private final List<String> javaOptions;
 
-    public Launcher(RunFolder folder) {
-        this(folder, List.of());
-    }
-
     /** Creates a launcher with extra JVM options, such as {@code -Xmx2g}, which override the defaults. */
-    public Launcher(RunFolder folder, List<String> javaOptions) {
+    Launcher(RunFolder folder, List<String> javaOptions) {
         this.folder = folder;
         this.javaOptions = List.copyOf(javaOptions);
     }
@@ -53,21 +48,12 @@ public final class Launcher {
      * @param arguments the subcommand and its flags
      * @throws CodedException ADG-704 if the process cannot be started
      */
-    public WorkerProcess start(String name, List<String> arguments) {
+    WorkerProcess start(String name, List<String> arguments) {
         Path log = folder.log(name);
-        ProcessBuilder builder = new ProcessBuilder(command(LogFile.ofChild(), arguments))
+        ProcessBuilder builder = new ProcessBuilder(command(arguments))
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
-        return start(name, log, builder);
-    }
 
-    /** Starts a child process that shares this terminal. Only its log goes to the named file. */
-    public WorkerProcess startInForeground(String name, List<String> arguments) {
-        Path log = folder.log(name);
-        return start(name, log, new ProcessBuilder(command(LogFile.ofChild(log), arguments)).inheritIO());
-    }
-
-    private static WorkerProcess start(String name, Path log, ProcessBuilder builder) {
         builder.redirectInput(Path.of("/dev/null").toFile());
         builder.environment().put("CLASSPATH", System.getProperty("java.class.path"));
         builder.environment().remove("JDK_JAVA_OPTIONS"); // the child already inherits these options
@@ -86,14 +72,14 @@ public final class Launcher {
         }
     }
 
-    private List<String> command(List<String> logging, List<String> arguments) {
+    private List<String> command(List<String> arguments) {
         List<String> command = new ArrayList<>(List.of("/bin/sh", "-c", IGNORE_SIGNALS, "asyndgan"));
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         // A child computes on one thread, so use the serial collector and limit JIT compilation.
         command.addAll(List.of("-XX:+UseSerialGC", "-Djava.awt.headless=true"));
         command.addAll(COMPILE_LATE);
         command.addAll(inherited(ManagementFactory.getRuntimeMXBean().getInputArguments()));
-        command.addAll(logging);
+        command.add("-Dlogback.configurationFile=org/asyndgan/lab/bench/logback-child.xml");
         command.addAll(javaOptions);
         keepLastCollector(command);
         command.add(MAIN);
