@@ -1,9 +1,14 @@
 package org.asyndgan.cli;
 
+import java.util.regex.Pattern;
+import java.nio.file.Path;
+import java.net.URI;
+import com.tngtech.archunit.core.domain.InstanceofCheck;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.contentOf;
 
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
@@ -132,12 +137,37 @@ class ModuleDirectionsTest {
             .beFreeOfCycles()
             .because("packages are read in one direction");
 
+    /** Only an exhaustive switch fails to compile when a sealed type gets a new case. */
+    @ArchTest
+    static void sealedTypesAreReadByASwitch(JavaClasses all) {
+        assertThat(all.stream()
+                        .filter(type -> type.getRawInterfaces().stream()
+                                .anyMatch(parent -> parent.getName().startsWith("org.asyndgan.")
+                                        && parent.reflect().isSealed()))
+                        .filter(type -> !type.getName().contains(".worker.Review$"))
+                        .flatMap(type -> type.getInstanceofChecksWithTypeOfSelf().stream())
+                        .filter(ModuleDirectionsTest::isInSource)
+.map(check -> check.getSourceCodeLocation().toString()))
+                .isEmpty();
+    }
+
     @ArchTest
     static void noTwoTypesShareAName(JavaClasses all) {
         // A '$' marks nested types and the classes that Micronaut generates.
         assertThat(all.stream().filter(type -> !type.getName().contains("$")).map(JavaClass::getSimpleName))
                 .filteredOn(name -> !name.equals("package-info"))
                 .doesNotHaveDuplicates();
+    }
+
+    /** A case with several patterns also compiles to {@code instanceof}. */
+    private static boolean isInSource(InstanceofCheck check) {
+        JavaClass owner = check.getOwner().getOwner();
+        String module = owner.getSource().orElseThrow().getUri().toString().replaceFirst("^(jar:)?(.*)/target/.*", "$2");
+        Path source = Path.of(URI.create(module))
+                .resolve("src/main/java", owner.getPackageName().replace('.', '/'), check.getSourceCodeLocation().getSourceFileName());
+        return Pattern.compile("instanceof\\s+[\\w.]*\\b" + check.getRawType().getSimpleName() + "\\b")
+                .matcher(contentOf(source.toFile()))
+                .find();
     }
 
     private static ArchRule algorithmOf(String worker) {

@@ -61,14 +61,7 @@ class LogFileTest {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "logback-command.xml",
-                "logback-worker.xml",
-                "logback-worker-json.xml",
-                "logback-child.xml",
-                "/logback.xml"
-            })
+    @ValueSource(strings = {"logback-command.xml", "logback-worker.xml", "logback-worker-json.xml", "/logback.xml"})
     void noConfigurationLogsANameHoweverTheMessageIsMade(String configuration, @TempDir Path folder) throws Exception {
         Path site = folder.resolve("mercy");
         for (String kind : List.of("images", "labels")) {

@@ -3,7 +3,6 @@ package org.asyndgan.discriminator.algorithm;
 import java.nio.charset.StandardCharsets;
 import org.asyndgan.discriminator.algorithm.denoiser.DenoiserGuard;
 import org.asyndgan.discriminator.algorithm.denoiser.DenoiserPlan;
-import org.asyndgan.discriminator.algorithm.denoiser.DenoiserTraining;
 import org.asyndgan.discriminator.algorithm.denoiser.SiteDenoiser;
 import org.asyndgan.discriminator.algorithm.gradient.DiscriminatorAugmentation;
 import org.asyndgan.discriminator.algorithm.gradient.RealSamples;
@@ -80,13 +79,6 @@ public record LocalSite(
     /** Returns the same site with another plan. Both share their networks, so close only one. */
     public LocalSite with(DenoiserPlan other) {
         return new LocalSite(masks, network, discriminator, other, denoiser);
-    }
-
-    /** Trains the denoiser to the end without saving it, and loads it if it passes. Returns the finished training. */
-    public DenoiserTraining trainDenoiser() {
-        DenoiserTraining training = DenoiserTraining.completed(denoiserPlan);
-        denoiser.load(training);
-        return training;
     }
 
     /**

@@ -159,12 +159,13 @@ public final class SiteLoop {
             contradict("the log has delivered offset " + next.offset() + " at position " + position);
         } else if (isReplaying()) {
             replay(next);
-        } else if (next instanceof SiteInbox.Received received) {
-            answer(received);
-        } else if (next instanceof SiteInbox.Invalid invalid) {
-            refuseAll(next.offset() + 1, invalid.reason());
         } else {
-            refuseAll(next.offset() + 1, "was deleted by retention before the site read it");
+            switch (next) {
+                case SiteInbox.Received received -> answer(received);
+                case SiteInbox.Invalid(long offset, String reason) -> refuseAll(offset + 1, reason);
+                case SiteInbox.Missed(long offset) ->
+                    refuseAll(offset + 1, "was deleted by retention before the site read it");
+            }
         }
         if (snapshots.isDue()) {
             snapshot();
@@ -186,13 +187,13 @@ public final class SiteLoop {
             return;
         }
         long stepsBefore = discriminator.steps();
-        SiteAnswer answer = answerOrLeave(received.batch());
-        if (answer instanceof SiteCorrection correction) {
-            journal.addGradient(received, stepsBefore, discriminator.steps(), denoiser.fingerprint(), logged);
-            position = received.offset() + 1;
-            send(received.batch(), correction, start);
-        } else if (answer instanceof SiteRefusal refusal) {
-            refuse(received.offset() + 1, refusal);
+        switch (answerOrLeave(received.batch())) {
+            case SiteCorrection correction -> {
+                journal.addGradient(received, stepsBefore, discriminator.steps(), denoiser.fingerprint(), logged);
+                position = received.offset() + 1;
+                send(received.batch(), correction, start);
+            }
+            case SiteRefusal refusal -> refuse(received.offset() + 1, refusal);
         }
     }
 
@@ -231,12 +232,19 @@ public final class SiteLoop {
         if (next.offset() < journal.offsetAfter(answers)) {
             // This record was refused.
             position = next.offset() + 1;
-        } else if (next instanceof SiteInbox.Received received
-                && journal.contains(answers, discriminator.steps(), received)) {
-            retrain(received);
-        } else if (!(next instanceof SiteInbox.Missed)) {
-            contradict("the record at offset " + next.offset() + " is not the batch that the site has answered");
-        } else if (++lostReplays > MAX_LOST_REPLAYS) {
+            return;
+        }
+        switch (next) {
+            case SiteInbox.Received received
+            when journal.contains(answers, discriminator.steps(), received) -> retrain(received);
+            case SiteInbox.Received _, SiteInbox.Invalid _ ->
+                contradict("the record at offset " + next.offset() + " is not the batch that the site has answered");
+            case SiteInbox.Missed missed -> skipDeleted(missed);
+        }
+    }
+
+    private void skipDeleted(SiteInbox.Missed next) {
+        if (++lostReplays > MAX_LOST_REPLAYS) {
             contradict("batches that a replay needs have been deleted " + lostReplays + " times");
         } else {
             observer.lost(position, journal.position(), "retention has deleted batches that a replay needs");
@@ -258,10 +266,9 @@ public final class SiteLoop {
         position = received.offset() + 1;
         replayed++;
         if (position == journal.position() && logged < position) {
-            if (passes && answer instanceof SiteCorrection correction) {
-                send(batch, correction, start);
-            } else {
-                refuseAll(position, LOST_IN_RESTART);
+            switch (answer) {
+                case SiteCorrection correction when passes -> send(batch, correction, start);
+                case SiteCorrection _, SiteRefusal _ -> refuseAll(position, LOST_IN_RESTART);
             }
         }
         if (!isReplaying()) {

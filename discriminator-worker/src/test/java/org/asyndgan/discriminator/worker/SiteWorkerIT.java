@@ -224,7 +224,8 @@ class SiteWorkerIT {
                 .onHeap();
         byte[] secret = SiteSecret.read(folder.resolve("state"), MERCY);
         try (LocalSite undisturbed = LocalSite.of(run, real, secret)) {
-            DenoiserTraining training = undisturbed.trainDenoiser();
+            DenoiserTraining training = DenoiserTraining.completed(undisturbed.denoiserPlan());
+            undisturbed.denoiser().load(training);
             assertThat(SnapshotFolder.latestIn(snapshots, warning -> {})
                             .orElseThrow()
                             .read(Object.class)

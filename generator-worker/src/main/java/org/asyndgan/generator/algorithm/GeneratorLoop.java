@@ -129,14 +129,17 @@ public final class GeneratorLoop {
     }
 
     private void take(Arrival arrival) {
-        if (arrival instanceof Arrival.Answered answered
-                && planner.isAwaited(answered.answer().batch())) {
-            timeouts.answered(arrival.site(), now());
-        }
-        if (arrival instanceof Arrival.Revoked revocation
-                && revocation.isRevoked()
-                && without.contains(arrival.site())) {
-            inbox.mute(arrival.site(), Arrival.Source.MANIFESTS);
+        switch (arrival) {
+            case Arrival.Answered answered
+            when planner.isAwaited(answered.answer().batch()) -> timeouts.answered(arrival.site(), now());
+            case Arrival.Revoked(var site, boolean isRevoked)
+            when isRevoked && without.contains(site) -> inbox.mute(site, Arrival.Source.MANIFESTS);
+            case Arrival.Answered _,
+                    Arrival.Revoked _,
+                    Arrival.Presented _,
+                    Arrival.Shared _,
+                    Arrival.Unreadable _,
+                    Arrival.Deleted _ -> {}
         }
         planner.take(arrival);
     }

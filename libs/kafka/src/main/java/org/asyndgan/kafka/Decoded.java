@@ -1,20 +1,15 @@
 package org.asyndgan.kafka;
 
 import java.util.Optional;
-import java.util.function.Function;
 
 /** The result of decoding an untrusted record. */
 public sealed interface Decoded<T> {
 
-    /** Applies the first function to a valid value, or the second to the reason for rejection. */
-    default <R> R match(Function<T, R> ofValue, Function<String, R> ofReason) {
-        return this instanceof Valid<T> valid
-                ? ofValue.apply(valid.value())
-                : ofReason.apply(((Refused<T>) this).reason());
-    }
-
     default Optional<T> valid() {
-        return match(Optional::of, reason -> Optional.empty());
+        return switch (this) {
+            case Valid(var value) -> Optional.of(value);
+            case Refused<T> _ -> Optional.empty();
+        };
     }
 
     /** A value that is consistent with the run file. Checks that need the run's state are left to the caller. */

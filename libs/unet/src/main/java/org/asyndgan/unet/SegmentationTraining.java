@@ -294,11 +294,6 @@ public final class SegmentationTraining implements AutoCloseable {
         return validationDice;
     }
 
-    /** The step whose weights were selected at the end of training. */
-    long chosenStep() {
-        return bestStep;
-    }
-
     /** Returns the current weights with what they were trained on, all that a prediction needs, and more metadata. */
     public NetworkFile file(TrainingSet.Kind kind, Map<String, String> more) {
         Map<String, String> metadata = new TreeMap<>(more);

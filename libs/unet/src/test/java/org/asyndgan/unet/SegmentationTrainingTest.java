@@ -158,7 +158,6 @@ class SegmentationTrainingTest {
         SegmentationTraining training = misled(RUN, List.of());
 
         assertThat(finish(training)).isEmpty();
-        assertThat(training.chosenStep()).isEqualTo(STEPS);
         assertThat(training.predict(List.of(RIGHT.get(0).image())))
                 .containsExactly(MISLEADING.get(0).labels());
     }
@@ -168,7 +167,6 @@ class SegmentationTrainingTest {
         SegmentationTraining training = misled(RUN, RIGHT);
 
         assertThat(finish(training)).isEqualTo(Map.of(50L, 1.0, 100L, 0.0, 120L, 0.0));
-        assertThat(training.chosenStep()).isEqualTo(50);
         assertThat(training.predict(List.of(RIGHT.get(0).image())))
                 .containsExactly(RIGHT.get(0).labels());
     }
@@ -190,7 +188,6 @@ class SegmentationTrainingTest {
             }
 
             assertThat(training.isFinished()).isTrue();
-            assertThat(training.chosenStep()).isEqualTo(undisturbed.chosenStep());
             assertThat(training.parameters().values())
                     .isEqualTo(undisturbed.parameters().values());
         }

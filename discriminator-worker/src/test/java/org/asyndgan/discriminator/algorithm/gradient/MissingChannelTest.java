@@ -13,6 +13,7 @@ import java.util.stream.IntStream;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.discriminator.algorithm.LocalSite;
 import org.asyndgan.discriminator.algorithm.denoiser.DenoiserGuard;
+import org.asyndgan.discriminator.algorithm.denoiser.DenoiserTraining;
 import org.asyndgan.discriminator.algorithm.denoiser.DenoiserVerdict;
 import org.asyndgan.discriminator.algorithm.denoiser.SmallSite;
 import org.asyndgan.fixture.TinySites;
@@ -127,7 +128,9 @@ class MissingChannelTest {
         RunSettings run = RUN.with(Map.of("image.body", true, "draft.unchecked", true, "draft.siteSteps", 3));
         try (LocalSite opened = open(run)) {
             LocalSite site = opened.with(opened.denoiserPlan().with(new DenoiserGuard(2, true)));
-            assertThat(site.trainDenoiser().verdict()).isEqualTo(DenoiserVerdict.PASSED);
+            DenoiserTraining training = DenoiserTraining.completed(site.denoiserPlan());
+            site.denoiser().load(training);
+            assertThat(training.verdict()).isEqualTo(DenoiserVerdict.PASSED);
             SyntheticBatch batch = SmallSite.draft(run, site.masks(), 0);
             LabelMap mask =
                     site.masks().draftSample(batch.masks().get(0).mask()).labels();

@@ -61,23 +61,30 @@ final class PendingAnswers {
         List<BatchId> closed = unanswered(site).stream()
                 .filter(batch -> batch.compareTo(answer.batch()) <= 0)
                 .toList();
-        if (answer instanceof SiteCorrection correction && closed.contains(answer.batch())) {
-            giveUp(closed.subList(0, closed.size() - 1), "never arrived: the site answered " + answer.batch());
-            absences.put(site, false);
-            takeCorrection(correction, offset);
-        } else if (answer instanceof SiteRefusal refusal && !closed.isEmpty()) {
-            Rejection why = new Rejection(Kind.REFUSED, "is a refusal: the batch " + refusal.reason());
-            closed.forEach(batch -> drop(batch, offset, why));
-            if (closed.stream().allMatch(generator.state()::isDraft)) {
-                // A site that has given up its denoiser refuses all open draft batches in a row.
-                budgets.reject(site, Source.ANSWERS, offset, why);
-                budgets.count(site, Source.ANSWERS, offset);
-            } else {
-                budgets.fault(site, Source.ANSWERS, offset, why);
+        switch (answer) {
+            case SiteCorrection correction
+            when closed.contains(answer.batch()) -> {
+                giveUp(closed.subList(0, closed.size() - 1), "never arrived: the site answered " + answer.batch());
+                absences.put(site, false);
+                takeCorrection(correction, offset);
             }
-        } else {
-            budgets.reject(site, Source.ANSWERS, offset, new Rejection(Kind.NOT_OPEN, "does not answer an open batch"));
-            budgets.count(site, Source.ANSWERS, offset);
+            case SiteRefusal refusal
+            when !closed.isEmpty() -> {
+                Rejection why = new Rejection(Kind.REFUSED, "is a refusal: the batch " + refusal.reason());
+                closed.forEach(batch -> drop(batch, offset, why));
+                if (closed.stream().allMatch(generator.state()::isDraft)) {
+                    // A site that has given up its denoiser refuses all open draft batches in a row.
+                    budgets.reject(site, Source.ANSWERS, offset, why);
+                    budgets.count(site, Source.ANSWERS, offset);
+                } else {
+                    budgets.fault(site, Source.ANSWERS, offset, why);
+                }
+            }
+            case SiteCorrection _, SiteRefusal _ -> {
+                budgets.reject(
+                        site, Source.ANSWERS, offset, new Rejection(Kind.NOT_OPEN, "does not answer an open batch"));
+                budgets.count(site, Source.ANSWERS, offset);
+            }
         }
     }
 

@@ -15,12 +15,11 @@ record AnswerCodec(PixelCodec patches, PixelCodec drafts, SiteId site)
 
     @Override
     public GradientMessage encode(PositionedAnswer positioned) {
-        SiteAnswer answer = positioned.answer();
-        return new GradientMessage(
-                answer.batch().sequence(),
-                positioned.position(),
-                answer instanceof SiteCorrection gradient ? field(gradient) : null,
-                answer instanceof SiteRefusal refusal ? refusal.reason() : null);
+        long sequence = positioned.answer().batch().sequence();
+        return switch (positioned.answer()) {
+            case SiteCorrection gradient -> new GradientMessage(sequence, positioned.position(), field(gradient), null);
+            case SiteRefusal refusal -> new GradientMessage(sequence, positioned.position(), null, refusal.reason());
+        };
     }
 
     @Override

@@ -15,6 +15,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.kafka.BrokerSettings;
+import org.asyndgan.kafka.Decoded;
 import org.asyndgan.kafka.Resources;
 import org.asyndgan.kafka.TransportException;
 import org.asyndgan.kafka.codec.DeadLetter;
@@ -190,14 +191,28 @@ public final class GeneratorLink implements GeneratorInbox, GeneratorOutbox, Aut
         }
         return switch (input.source()) {
             case MANIFESTS ->
-                registry.read(topics.sites(site), record.value())
-                        .match(manifest -> new Arrival.Presented(site, manifest, offset), unreadable);
+                arrival(
+                        registry.read(topics.sites(site), record.value()),
+                        manifest -> new Arrival.Presented(site, manifest, offset),
+                        unreadable);
             case MASKS ->
-                registry.read(topics.masks(site), record.value())
-                        .match(mask -> new Arrival.Shared(site, mask, offset), unreadable);
+                arrival(
+                        registry.read(topics.masks(site), record.value()),
+                        mask -> new Arrival.Shared(site, mask, offset),
+                        unreadable);
             case ANSWERS ->
-                registry.read(topics.gradients(site), record.value())
-                        .match(read -> new Arrival.Answered(site, read.answer(), offset), unreadable);
+                arrival(
+                        registry.read(topics.gradients(site), record.value()),
+                        read -> new Arrival.Answered(site, read.answer(), offset),
+                        unreadable);
+        };
+    }
+
+    private static <T> Arrival arrival(
+            Decoded<T> decoded, Function<T, Arrival> valid, Function<String, Arrival> unreadable) {
+        return switch (decoded) {
+            case Decoded.Valid(var value) -> valid.apply(value);
+            case Decoded.Refused(var reason) -> unreadable.apply(reason);
         };
     }
 

@@ -10,6 +10,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.kafka.BrokerSettings;
+import org.asyndgan.kafka.Decoded;
 import org.asyndgan.kafka.Resources;
 import org.asyndgan.kafka.TransportException;
 import org.asyndgan.kafka.codec.PositionedAnswer;
@@ -26,6 +27,7 @@ import org.asyndgan.protocol.SharedMask;
 import org.asyndgan.protocol.SiteAnswer;
 import org.asyndgan.protocol.SiteCorrection;
 import org.asyndgan.protocol.SiteId;
+import org.asyndgan.protocol.SiteRefusal;
 import org.asyndgan.protocol.port.RunLog;
 
 /** Reads a run's journal and the gradients and masks that it references, without writing or fencing. */
@@ -108,16 +110,17 @@ public final class JournalReader implements RunLog, AutoCloseable {
                 offset < gradientEnds.get(site) ? sites.at(topic, offset) : Optional.empty();
         var record = found.orElseThrow(() -> new LogLostException("Topic " + topic.name()
                 + " no longer holds the gradient at offset " + offset + ", which the journal references."));
-        if (decode(topic, record).answer() instanceof SiteCorrection correction) {
-            return correction;
-        }
-        throw unreadable(record, "is a refusal");
+        return switch (decode(topic, record).answer()) {
+            case SiteCorrection correction -> correction;
+            case SiteRefusal _ -> throw unreadable(record, "is a refusal");
+        };
     }
 
     private <T> T decode(Topic<T> topic, ConsumerRecord<String, byte[]> record) {
-        return registry.read(topic, record.value()).match(value -> value, reason -> {
-            throw unreadable(record, reason);
-        });
+        return switch (registry.read(topic, record.value())) {
+            case Decoded.Valid<T>(T value) -> value;
+            case Decoded.Refused<T>(String reason) -> throw unreadable(record, reason);
+        };
     }
 
     private static TransportException unreadable(ConsumerRecord<String, byte[]> record, String reason) {

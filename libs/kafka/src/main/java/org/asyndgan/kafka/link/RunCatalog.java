@@ -9,6 +9,7 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.asyndgan.base.ErrorCode;
+import org.asyndgan.kafka.Decoded;
 import org.asyndgan.kafka.Resources;
 import org.asyndgan.kafka.TransportException;
 import org.asyndgan.kafka.codec.SchemaRegistry;
@@ -96,15 +97,18 @@ public final class RunCatalog implements AutoCloseable {
 
     /** Skips unreadable records, so that a run opened by a newer release does not block all other runs. */
     private Optional<RunStatus> decode(ConsumerRecord<String, byte[]> record) {
-        return registry.read(topic, record.value()).match(Optional::of, reason -> {
-            LOG.warn("Skipped a run, whose record {} offset={}", reason, record.offset());
-            if (record.key() != null && unreadable.size() < maxRuns) {
-                unreadable.put(record.key(), reason);
+        return switch (registry.read(topic, record.value())) {
+            case Decoded.Valid(var run) -> Optional.of(run);
+            case Decoded.Refused(var reason) -> {
+                LOG.warn("Skipped a run, whose record {} offset={}", reason, record.offset());
+                if (record.key() != null && unreadable.size() < maxRuns) {
+                    unreadable.put(record.key(), reason);
+                }
+                Duration backoff = Duration.ofSeconds(1L << Math.min(retries, MAX_DOUBLINGS));
+                retryNanos = OptionalLong.of(System.nanoTime() + backoff.toNanos());
+                yield Optional.empty();
             }
-            Duration backoff = Duration.ofSeconds(1L << Math.min(retries, MAX_DOUBLINGS));
-            retryNanos = OptionalLong.of(System.nanoTime() + backoff.toNanos());
-            return Optional.empty();
-        });
+        };
     }
 
     private void put(RunStatus status) {

@@ -14,6 +14,7 @@ import org.asyndgan.base.LazyList;
 import org.asyndgan.base.Sha256;
 import org.asyndgan.imaging.image.PackedLabels;
 import org.asyndgan.kafka.BrokerSettings;
+import org.asyndgan.kafka.Decoded;
 import org.asyndgan.kafka.Resources;
 import org.asyndgan.kafka.TransportException;
 import org.asyndgan.kafka.codec.DeadLetter;
@@ -30,6 +31,7 @@ import org.asyndgan.protocol.Rejection;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SharedMask;
 import org.asyndgan.protocol.SiteAnswer;
+import org.asyndgan.protocol.SiteCorrection;
 import org.asyndgan.protocol.SiteId;
 import org.asyndgan.protocol.SiteManifest;
 import org.asyndgan.protocol.SiteRefusal;
@@ -206,8 +208,11 @@ public final class SiteLink implements SiteInbox, SiteOutbox, AutoCloseable {
         next.filter(record -> !Transactions.isFiller(record)).ifPresent(record -> {
             long offset = record.offset();
             if (record.topic().equals(batches.name())) {
-                deliveries.add(registry.read(batches, record.value())
-                        .match(batch -> new Received(batch, offset), reason -> new Invalid(offset, reason)));
+                deliveries.add(
+                        switch (registry.read(batches, record.value())) {
+                            case Decoded.Valid(var batch) -> new Received(batch, offset);
+                            case Decoded.Refused(var reason) -> new Invalid(offset, reason);
+                        });
             } else {
                 registry.read(topics.sites(site), record.value())
                         .valid()
@@ -232,10 +237,13 @@ public final class SiteLink implements SiteInbox, SiteOutbox, AutoCloseable {
     /** Sends an answer. For a refusal, the dead letter is written first, so a crash may duplicate but never lose it. */
     @Override
     public void answer(SiteAnswer answer, long position) {
-        if (answer instanceof SiteRefusal refusal) {
-            var why = new Rejection(Rejection.Kind.REFUSED, refusal.reason());
-            var letter = new DeadLetter(topics.synthetic(site).name(), position - 1, Optional.of(site), why);
-            write(topics.dead(site), List.of(letter));
+        switch (answer) {
+            case SiteCorrection _ -> {}
+            case SiteRefusal refusal -> {
+                var why = new Rejection(Rejection.Kind.REFUSED, refusal.reason());
+                var letter = new DeadLetter(topics.synthetic(site).name(), position - 1, Optional.of(site), why);
+                write(topics.dead(site), List.of(letter));
+            }
         }
         write(topics.gradients(site), List.of(new PositionedAnswer(answer, position)));
     }

@@ -125,10 +125,15 @@ public final class TrainerRoundLink implements TrainerRoundLog, AutoCloseable {
             Topic<RoundReply> topic = topics.replies(site);
             readNew(topic, MAX_RECORDS_PER_ROUND * (topics.run().finalRound() + 1L), record -> {
                 Decoded<RoundReply> reply = registry.read(topic, record.value());
-                if (reply instanceof Decoded.Refused<?> refused) {
-                    LOG.warn("Skipped a record that {} topic={} offset={}", refused.reason(), topic, record.offset());
+                switch (reply) {
+                    case Decoded.Valid(var valid) -> consumer.accept(site, valid);
+                    case Decoded.Refused<RoundReply> refused ->
+                        LOG.warn(
+                                "Skipped a record that {} topic={} offset={}",
+                                refused.reason(),
+                                topic,
+                                record.offset());
                 }
-                reply.valid().ifPresent(valid -> consumer.accept(site, valid));
             });
         }
     }

@@ -72,9 +72,12 @@ public final class BoundGraph {
                 .forEach((name, value) ->
                         bound.slots.put(value, new Slot(bound.allocate(value, inputShape.apply(name)))));
         for (Graph.Node node : graph.nodes()) {
-            Signal result = node.operator() instanceof LinearOperator linear
-                    ? bound.bindLinear(linear, node)
-                    : bound.bindLayer(node);
+            Signal result = switch (node.operator()) {
+                case LinearOperator linear -> bound.bindLinear(linear, node);
+                case Layer layer -> bound.bindLayer(node, inputs -> layer.bind(bound.workspace, inputs.getFirst()));
+                case BinaryLayer layer ->
+                    bound.bindLayer(node, inputs -> layer.bind(bound.workspace, inputs.get(0), inputs.get(1)));
+            };
             bound.slots.put(node.result(), new Slot(result));
         }
         return bound;
@@ -83,17 +86,17 @@ public final class BoundGraph {
     /** Only layers read values in the backward pass, so any other value can share the buffer of its gradient. */
     private Signal allocate(Value value, BatchShape shape) {
         FeatureMaps gradient = workspace.gradient(shape.batch(), value.channels(), shape.height(), shape.width());
-        boolean isSaved =
-                graph.consumers(value).stream().anyMatch(node -> !(node.operator() instanceof LinearOperator));
+        boolean isSaved = graph.consumers(value).stream().anyMatch(node -> switch (node.operator()) {
+            case Layer _, BinaryLayer _ -> true;
+            case LinearOperator _ -> false;
+        });
         return new Signal(isSaved ? workspace.like(gradient) : gradient, gradient);
     }
 
-    private Signal bindLayer(Graph.Node node) {
+    private Signal bindLayer(Graph.Node node, Function<List<Signal>, Stage> binding) {
         List<Signal> inputs = new ArrayList<>();
         node.operands().forEach(operand -> inputs.add(inputOf(node, slots.get(operand))));
-        Stage stage = node.operator() instanceof BinaryLayer binary
-                ? binary.bind(workspace, inputs.get(0), inputs.get(1))
-                : ((Layer) node.operator()).bind(workspace, inputs.get(0));
+        Stage stage = binding.apply(inputs);
         stages.put(node.result(), stage);
         forwardSteps.add(stage::forward);
         return stage.output();

@@ -8,6 +8,11 @@ import org.asyndgan.nn.kernel.FeatureMaps;
 public record BatchSum() implements LinearOperator {
 
     @Override
+    public boolean mixesSamples() {
+        return true;
+    }
+
+    @Override
     public BatchShape shape(List<FeatureMaps> operands) {
         return new BatchShape(1, 1, 1);
     }

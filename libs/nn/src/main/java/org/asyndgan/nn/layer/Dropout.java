@@ -70,6 +70,11 @@ public record Dropout(double rate, int number) implements Layer {
     }
 
     @Override
+    public boolean keepsSigns() {
+        return true;
+    }
+
+    @Override
     public boolean worksInPlace() {
         return true;
     }

@@ -49,10 +49,10 @@ public final class InstanceNorm implements Layer {
         return shift;
     }
 
-    /** A ReLU needs only the signs of its output, which dropout keeps wherever the gradient is not 0. */
+    /** A ReLU needs only the signs of its output, so an operator that keeps them may overwrite it. */
     @Override
     public boolean allowsInPlace(Operator next) {
-        return activation == Activation.NONE || (activation == Activation.RELU && next instanceof Dropout);
+        return activation == Activation.NONE || (activation == Activation.RELU && next.keepsSigns());
     }
 
     @Override

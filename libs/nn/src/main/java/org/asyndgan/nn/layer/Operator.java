@@ -3,6 +3,16 @@ package org.asyndgan.nn.layer;
 /** A step of a graph. A network computes each sample independently of its batch, so only losses may use {@link BatchSum}. */
 public sealed interface Operator permits BinaryLayer, Layer, LinearOperator {
 
+    /** Whether the result for one sample depends on the rest of the batch. */
+    default boolean mixesSamples() {
+        return false;
+    }
+
+    /** Whether the result has the signs of the operand wherever the gradient is not 0. */
+    default boolean keepsSigns() {
+        return false;
+    }
+
     /** Whether the result can be computed in the buffer of the first operand. */
     default boolean worksInPlace() {
         return false;

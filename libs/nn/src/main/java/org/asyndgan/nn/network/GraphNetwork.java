@@ -15,7 +15,6 @@ import org.asyndgan.nn.device.DeviceTraining;
 import org.asyndgan.nn.graph.Graph;
 import org.asyndgan.nn.graph.NamedTensors;
 import org.asyndgan.nn.layer.BatchShape;
-import org.asyndgan.nn.layer.BatchSum;
 
 /** A network defined by a graph. Validates arguments and call order, then delegates to the backend. */
 final class GraphNetwork implements Network {
@@ -31,7 +30,7 @@ final class GraphNetwork implements Network {
     private boolean closed;
 
     GraphNetwork(Graph graph, long seed) {
-        if (graph.nodes().stream().anyMatch(node -> node.operator() instanceof BatchSum)) {
+        if (graph.nodes().stream().anyMatch(node -> node.operator().mixesSamples())) {
             throw new IllegalArgumentException("The " + graph.name()
                     + " sums over the batch, which only a loss may do; use globalAveragePool to pool each sample");
         }
