@@ -15,13 +15,13 @@
   </properties>
 
   <dependencies>
+    <dependency><groupId>org.asyndgan</groupId><artifactId>federation</artifactId></dependency>
     <dependency><groupId>org.asyndgan</groupId><artifactId>local-stack</artifactId></dependency>
     <dependency><groupId>org.asyndgan</groupId><artifactId>generator-worker</artifactId></dependency>
     <dependency><groupId>org.asyndgan</groupId><artifactId>discriminator-worker</artifactId></dependency>
     <dependency><groupId>org.asyndgan</groupId><artifactId>segmentation-trainer</artifactId></dependency>
 
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
-    <dependency><groupId>org.bouncycastle</groupId><artifactId>bcpkix-jdk18on</artifactId></dependency>
     <dependency><groupId>org.apache.commons</groupId><artifactId>commons-math3</artifactId></dependency>
     <dependency><groupId>com.google.guava</groupId><artifactId>guava</artifactId></dependency>
     <dependency><groupId>me.tongfei</groupId><artifactId>progressbar</artifactId></dependency>
@@ -148,18 +148,6 @@
       </resource>
     </resources>
     <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-compiler-plugin</artifactId>
-        <configuration>
-          <annotationProcessorPaths combine.children="append">
-            <path><groupId>io.micronaut</groupId><artifactId>micronaut-inject-java</artifactId><version>${micronaut.core.version}</version></path>
-          </annotationProcessorPaths>
-          <compilerArgs combine.children="append">
-            <arg>-Amicronaut.processing.group=org.asyndgan</arg>
-            <arg>-Amicronaut.processing.module=cli</arg>
-          </compilerArgs>
-        </configuration>
-      </plugin>
       <plugin>
         <groupId>org.codehaus.mojo</groupId><artifactId>build-helper-maven-plugin</artifactId>
         <executions>

@@ -2,6 +2,7 @@ package org.asyndgan.cli;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
@@ -25,7 +26,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
 /** The entry point: {@code asyndgan SUBCOMMAND}. */
 @Command(
         name = "asyndgan",
-        versionProvider = Versions.class,
+        versionProvider = Asyndgan.Version.class,
         synopsisSubcommandLabel = "COMMAND",
         description = {"Trains one image generator over Apache Kafka, across sites that never share their images."},
         commandListHeading = "",
@@ -153,5 +154,18 @@ public final class Asyndgan implements Runnable {
         }
         return "Unexpected error: " + cause.getClass().getSimpleName() + (message.isBlank() ? "" : ": " + message)
                 + ". The stack trace is in " + LogFile.description() + ".";
+    }
+
+    static final class Version implements CommandLine.IVersionProvider {
+
+        @Override
+        public String[] getVersion() {
+            Map<String, String> versions = Versions.all();
+            return new String[] {
+                "asyndgan " + versions.get("asyndgan"),
+                "Java " + versions.get("java") + ", Kafka " + versions.get("kafka") + ", ND4J " + versions.get("nd4j")
+                        + ", Apicurio Registry " + versions.get("registry")
+            };
+        }
     }
 }

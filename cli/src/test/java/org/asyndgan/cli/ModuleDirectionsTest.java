@@ -1,22 +1,22 @@
 package org.asyndgan.cli;
 
-import java.util.regex.Pattern;
-import java.nio.file.Path;
-import java.net.URI;
-import com.tngtech.archunit.core.domain.InstanceofCheck;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.contentOf;
 
+import com.tngtech.archunit.core.domain.InstanceofCheck;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import java.net.URI;
+import java.nio.file.Path;
 import java.time.Instant;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** base ← imaging ← protocol, nn ← networks ← kafka ← runtime ← unet ← the three workers ← cli. */
@@ -74,6 +74,10 @@ class ModuleDirectionsTest {
                     "org.asyndgan.networks",
                     "org.asyndgan.runtime.checkpoint")
             .because("the algorithms of the trainer and the sites depend on it");
+
+    @ArchTest
+    static final ArchRule attacks = knowsNone("discriminator.attack", "org.asyndgan.kafka..", "org.asyndgan..worker..")
+            .because("they query a denoiser with real images, and must not send any");
 
     @ArchTest
     static final ArchRule secret = knowsOnly("discriminator.algorithm.secret", "org.asyndgan.protocol")
@@ -147,7 +151,7 @@ class ModuleDirectionsTest {
                         .filter(type -> !type.getName().contains(".worker.Review$"))
                         .flatMap(type -> type.getInstanceofChecksWithTypeOfSelf().stream())
                         .filter(ModuleDirectionsTest::isInSource)
-.map(check -> check.getSourceCodeLocation().toString()))
+                        .map(check -> check.getSourceCodeLocation().toString()))
                 .isEmpty();
     }
 
@@ -162,9 +166,13 @@ class ModuleDirectionsTest {
     /** A case with several patterns also compiles to {@code instanceof}. */
     private static boolean isInSource(InstanceofCheck check) {
         JavaClass owner = check.getOwner().getOwner();
-        String module = owner.getSource().orElseThrow().getUri().toString().replaceFirst("^(jar:)?(.*)/target/.*", "$2");
+        String module =
+                owner.getSource().orElseThrow().getUri().toString().replaceFirst("^(jar:)?(.*)/target/.*", "$2");
         Path source = Path.of(URI.create(module))
-                .resolve("src/main/java", owner.getPackageName().replace('.', '/'), check.getSourceCodeLocation().getSourceFileName());
+                .resolve(
+                        "src/main/java",
+                        owner.getPackageName().replace('.', '/'),
+                        check.getSourceCodeLocation().getSourceFileName());
         return Pattern.compile("instanceof\\s+[\\w.]*\\b" + check.getRawType().getSimpleName() + "\\b")
                 .matcher(contentOf(source.toFile()))
                 .find();

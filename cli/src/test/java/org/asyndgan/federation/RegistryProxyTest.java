@@ -29,6 +29,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests the proxy in front of a stub registry that echoes each request. */
 class RegistryProxyTest {
 
+    private static final FederationAddresses ADDRESSES = new FederationAddresses(
+            "f", "kafka.example.org:9093", "10.0.0.5:9094", "https://kafka.example.org:8443", List.of());
     private static final SiteId MERCY = new SiteId("mercy");
     private static final SiteId ST_MARY = new SiteId("st-mary");
     private static final Duration LIFE = Duration.ofDays(2);
@@ -143,7 +145,7 @@ class RegistryProxyTest {
 
     @Test
     void failsTheHandshakeWithoutACertificateFromItsAuthority() throws IOException {
-        Federation other = new Federation(folder.resolve("other"), FederationTest.ADDRESSES, List.of(MERCY), LIFE);
+        Federation other = new Federation(folder.resolve("other"), ADDRESSES, List.of(MERCY), LIFE);
         Path impostor = copy(other.kit("operator"));
         // The impostor trusts the proxy, so only the proxy can fail the handshake.
         try (OutputStream trust = Files.newOutputStream(impostor.resolve(Kit.TRUST))) {
@@ -203,7 +205,7 @@ class RegistryProxyTest {
     }
 
     private Federation open(SiteId... sites) {
-        return new Federation(folder.resolve("federation"), FederationTest.ADDRESSES, List.of(sites), LIFE);
+        return new Federation(folder.resolve("federation"), ADDRESSES, List.of(sites), LIFE);
     }
 
     private int status(Path kit) {

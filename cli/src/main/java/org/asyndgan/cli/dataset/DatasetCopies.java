@@ -15,7 +15,6 @@ import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.FolderTree;
 import org.asyndgan.base.Seed;
-import org.asyndgan.cli.progress.Screen;
 import org.asyndgan.discriminator.algorithm.copycheck.CopyAlarm;
 import org.asyndgan.discriminator.algorithm.copycheck.DatasetCopyFinder;
 import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
@@ -59,7 +58,7 @@ public record DatasetCopies(int images, int copies, Set<String> gaps, Path folde
             List<Path> files,
             List<SiteDataset> sites,
             Path folder,
-            Screen screen) {
+            ProgressDisplay screen) {
         screen.stage("Checking that no synthetic image copies a real one");
         FolderTree.discard(folder);
         var results = new ResultFolder(folder);
@@ -129,7 +128,7 @@ public record DatasetCopies(int images, int copies, Set<String> gaps, Path folde
 
     /** Searches for one site's images. Each copy is added to a map from its name to that of the real image. */
     private record Search(
-            RunSettings run, SiteDataset site, DatasetCopyFinder finder, ResultFolder results, Screen screen) {
+            RunSettings run, SiteDataset site, DatasetCopyFinder finder, ResultFolder results, ProgressDisplay screen) {
 
         void samples(List<TrainingSample> samples, Map<String, String> copies) {
             for (int first = 0; first < samples.size(); first += SAMPLES_AT_ONCE) {

@@ -6,10 +6,11 @@ import java.io.UncheckedIOException;
 import java.util.Map;
 import java.util.Properties;
 import java.util.TreeMap;
-import picocli.CommandLine.IVersionProvider;
 
 /** Versions of the product and its main libraries, recorded by the build. */
-public final class Versions implements IVersionProvider {
+public final class Versions {
+
+    private Versions() {}
 
     /** Versions by name: {@code asyndgan}, {@code java}, {@code kafka}, {@code nd4j}, {@code registry}. */
     public static Map<String, String> all() {
@@ -23,15 +24,5 @@ public final class Versions implements IVersionProvider {
         all.put("java", Runtime.version().toString());
         built.stringPropertyNames().forEach(name -> all.put(name, built.getProperty(name)));
         return all;
-    }
-
-    @Override
-    public String[] getVersion() {
-        Map<String, String> versions = all();
-        return new String[] {
-            "asyndgan " + versions.get("asyndgan"),
-            "Java " + versions.get("java") + ", Kafka " + versions.get("kafka") + ", ND4J " + versions.get("nd4j")
-                    + ", Apicurio Registry " + versions.get("registry")
-        };
     }
 }

@@ -5,15 +5,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.asyndgan.cli.attack.Attack;
-import org.asyndgan.cli.attack.DenoiserAttacks;
-import org.asyndgan.cli.attack.DenoiserReconstruction;
-import org.asyndgan.cli.attack.HalfSeparation;
 import org.asyndgan.cli.option.MainOptions;
 import org.asyndgan.cli.option.RunFlags;
 import org.asyndgan.cli.plan.Preset;
 import org.asyndgan.cli.plan.RunPlanner;
 import org.asyndgan.cli.progress.LogFile;
+import org.asyndgan.cli.report.AttackTables;
 import org.asyndgan.discriminator.algorithm.LocalSite;
 import org.asyndgan.discriminator.algorithm.denoiser.DenoiserGuard;
 import org.asyndgan.discriminator.algorithm.denoiser.DenoiserPlan;
@@ -21,6 +18,9 @@ import org.asyndgan.discriminator.algorithm.denoiser.DenoiserTraining;
 import org.asyndgan.discriminator.algorithm.denoiser.TrainedDenoiser;
 import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
 import org.asyndgan.discriminator.algorithm.secret.SimulatedSecret;
+import org.asyndgan.discriminator.attack.DenoiserAttacks;
+import org.asyndgan.discriminator.attack.DenoiserReconstruction;
+import org.asyndgan.discriminator.attack.HalfSeparation;
 import org.asyndgan.imaging.dataset.CaseFiles;
 import org.asyndgan.imaging.dataset.DatasetFolder;
 import org.asyndgan.imaging.dataset.Preparation;
@@ -97,8 +97,8 @@ public final class AuditCommand implements Runnable {
             reconstructions.addAll(HalfSeparation.of(plans, trained));
         }
         out.println();
-        out.println(DenoiserReconstruction.table(reconstructions).markdown());
-        out.println(Attack.table(pooled.membership()).markdown());
+        out.println(AttackTables.ofDenoiser(reconstructions).markdown());
+        out.println(AttackTables.ofMembership(pooled.membership()).markdown());
     }
 
     /** Returns the site with every second of its first training patients. */

@@ -19,6 +19,7 @@ import me.tongfei.progressbar.ProgressBarBuilder;
 import me.tongfei.progressbar.ProgressState;
 import org.asyndgan.base.Progress;
 import org.asyndgan.base.TimeLeft;
+import org.asyndgan.cli.dataset.ProgressDisplay;
 import org.asyndgan.imaging.dataset.WarningCode;
 import org.asyndgan.imaging.inspect.Inspection;
 
@@ -26,7 +27,7 @@ import org.asyndgan.imaging.inspect.Inspection;
  * Prints a command's stages. A terminal shows one progress bar with the time left below the current stage; other output
  * gets a line after each of the stage's first three quarters, and at least one per minute. Thread-safe.
  */
-public final class Screen implements AutoCloseable {
+public final class Screen implements ProgressDisplay, AutoCloseable {
 
     private static final int PARTS = 4;
     private static final Duration MIN_LINE_INTERVAL = Duration.ofSeconds(5);
@@ -81,6 +82,7 @@ public final class Screen implements AutoCloseable {
     }
 
     /** Starts a stage, such as {@code U-Net on real-all}. */
+    @Override
     public synchronized void stage(String what) {
         loops.clear();
         status = "";
@@ -89,6 +91,7 @@ public final class Screen implements AutoCloseable {
     }
 
     /** Prints a result or remark within the stage. */
+    @Override
     public synchronized void note(String what) {
         line("  " + what);
     }
@@ -117,6 +120,7 @@ public final class Screen implements AutoCloseable {
      * @param unit the unit of work, such as {@code steps}
      * @param details extra text, such as the losses; may be empty
      */
+    @Override
     public synchronized void progress(String unit, long done, long total, String details) {
         Instant now = clock.instant();
         Loop loop = loops.computeIfAbsent(unit, first -> new Loop(done, total));

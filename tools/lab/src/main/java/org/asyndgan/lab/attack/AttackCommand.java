@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.asyndgan.base.LazyList;
-import org.asyndgan.cli.attack.Attack;
 import org.asyndgan.cli.option.LabelOptions;
 import org.asyndgan.cli.plan.LocalData;
 import org.asyndgan.cli.plan.Preset;
@@ -17,6 +16,7 @@ import org.asyndgan.cli.plan.RunFolder;
 import org.asyndgan.cli.plan.RunPlanner;
 import org.asyndgan.cli.progress.LogFile;
 import org.asyndgan.cli.progress.Screen;
+import org.asyndgan.cli.report.AttackTables;
 import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
 import org.asyndgan.discriminator.algorithm.secret.SimulatedSecret;
 import org.asyndgan.imaging.dataset.DatasetFolder;
@@ -140,7 +140,8 @@ public final class AttackCommand implements Callable<Integer> {
             case COPIES -> List.of(plantCopies(subject, site, screen));
             case GUARD -> List.of(DenoiserTrial.table(subject.run, subject.images(site), screen));
             case WEIGHTS ->
-                List.of(Attack.table(WeightAttacks.of(subject.run, site).membership()));
+                List.of(AttackTables.ofMembership(
+                        WeightAttacks.of(subject.run, site).membership()));
             case MEDIANS -> List.of(IntensityTrial.table(subject.run, site));
             case DENOISER -> subject.finished.orElseThrow().attackDenoiser(site);
             case GRADIENTS -> subject.finished.orElseThrow().attackGradients(site, images);

@@ -5,18 +5,16 @@ import java.util.List;
 import java.util.Optional;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
-import org.asyndgan.cli.attack.Attack;
-import org.asyndgan.cli.attack.DenoiserAttacks;
-import org.asyndgan.cli.attack.DenoiserReconstruction;
-import org.asyndgan.cli.attack.Reconstruction;
 import org.asyndgan.cli.plan.LocalData;
 import org.asyndgan.cli.plan.RunFolder;
 import org.asyndgan.cli.progress.Screen;
+import org.asyndgan.cli.report.AttackTables;
 import org.asyndgan.discriminator.algorithm.LocalSite;
 import org.asyndgan.discriminator.algorithm.denoiser.DenoiserPlan;
 import org.asyndgan.discriminator.algorithm.denoiser.DenoiserTraining;
 import org.asyndgan.discriminator.algorithm.denoiser.TrainedDenoiser;
 import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
+import org.asyndgan.discriminator.attack.DenoiserAttacks;
 import org.asyndgan.discriminator.worker.SiteSecret;
 import org.asyndgan.generator.algorithm.folding.GeneratorSnapshot;
 import org.asyndgan.generator.algorithm.image.CaseRenderer;
@@ -54,7 +52,8 @@ record FinishedRun(RunFolder folder, LocalData data, Screen screen) {
             return List.of();
         }
         var attacks = DenoiserAttacks.of(plan, trained.get(), masks(testCases(site)));
-        return List.of(Attack.table(attacks.membership()), DenoiserReconstruction.table(attacks.reconstructions()));
+        return List.of(
+                AttackTables.ofMembership(attacks.membership()), AttackTables.ofDenoiser(attacks.reconstructions()));
     }
 
     /** Returns the table for this many reconstructed images, or none if the site cannot be attacked. */
@@ -78,7 +77,7 @@ record FinishedRun(RunFolder folder, LocalData data, Screen screen) {
                             .read(Object.class)
                             .tensor(Snapshot.WEIGHTS));
             var audited = new AuditedSite(run, images, images.testSamples(), masks(images), discriminator);
-            return List.of(Reconstruction.table(new ReconstructionAttacks(audited, generator, style, count)
+            return List.of(AttackTables.ofReconstructions(new ReconstructionAttacks(audited, generator, style, count)
                     .run(other -> data.loadAsShared(folder, site, other), screen::note)));
         }
     }

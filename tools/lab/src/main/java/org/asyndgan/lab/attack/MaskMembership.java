@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.commons.math3.stat.regression.SimpleRegression;
 import org.asyndgan.base.EvenlySpaced;
-import org.asyndgan.cli.attack.Attack;
+import org.asyndgan.discriminator.attack.Attack;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.Split;
 import org.asyndgan.imaging.image.CaseMask;

@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.asyndgan.base.Seed;
-import org.asyndgan.cli.attack.Attack;
+import org.asyndgan.discriminator.attack.Attack;
 import org.asyndgan.generator.algorithm.shape.MaskModel;
 import org.asyndgan.imaging.image.CaseMask;
 import org.asyndgan.imaging.image.ClassLayout;

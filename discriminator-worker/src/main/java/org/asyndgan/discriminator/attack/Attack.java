@@ -1,9 +1,8 @@
-package org.asyndgan.cli.attack;
+package org.asyndgan.discriminator.attack;
 
 import java.util.List;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
-import org.asyndgan.segmentation.evaluation.TextTable;
 import org.asyndgan.unet.dice.Estimate;
 
 /**
@@ -26,17 +25,5 @@ public record Attack(
         return IntStream.iterate(first, i -> i < scores.length, i -> i + 2)
                 .mapToDouble(i -> scores[i])
                 .toArray();
-    }
-
-    public static TextTable table(List<Attack> attacks) {
-        List<List<String>> rows = attacks.stream()
-                .map(attack -> List.of(
-                        attack.name(),
-                        attack.auc().text(3),
-                        attack.truePositivesAt1Percent().text(3),
-                        attack.controlAuc().text(3),
-                        attack.members() + ", " + attack.others()))
-                .toList();
-        return new TextTable(List.of("attack", "AUC", "TPR at 1 % FPR", "control AUC", "members, non-members"), rows);
     }
 }

@@ -1,9 +1,7 @@
-package org.asyndgan.cli.attack;
+package org.asyndgan.discriminator.attack;
 
 import java.util.List;
-import java.util.stream.Stream;
 import org.asyndgan.discriminator.algorithm.denoiser.ReconstructionAttack;
-import org.asyndgan.segmentation.evaluation.TextTable;
 
 /**
  * The result of one reconstruction attack on a denoiser, in the measures of the site's own {@link ReconstructionAttack}.
@@ -26,17 +24,5 @@ public record DenoiserReconstruction(Reconstruction correlations, double errorRa
         return reconstructions.stream()
                 .map(ReconstructionAttack.Reconstruction::correlation)
                 .toList();
-    }
-
-    public static TextTable table(List<DenoiserReconstruction> results) {
-        return new TextTable(
-                appended(Reconstruction.COLUMNS, "error ratio"),
-                results.stream()
-                        .map(result -> appended(result.correlations.row(), TextTable.decimal(result.errorRatio, 2)))
-                        .toList());
-    }
-
-    private static List<String> appended(List<String> cells, String last) {
-        return Stream.concat(cells.stream(), Stream.of(last)).toList();
     }
 }

@@ -1,4 +1,4 @@
-package org.asyndgan.cli.attack;
+package org.asyndgan.discriminator.attack;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;

@@ -1,4 +1,4 @@
-package org.asyndgan.cli.attack;
+package org.asyndgan.discriminator.attack;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -12,6 +12,6 @@ class ReconstructionTest {
         var result = new Reconstruction("attack", List.of(0.2, 0.8), List.of(-0.3, 0.5));
 
         // The standard errors of the two means are 0.3 and 0.4.
-        assertThat(result.row()).containsExactly("attack", "0.50", "0.80", "0.10", "+0.40 ± 0.50");
+        assertThat(result.difference()).isEqualTo("+0.40 ± 0.50");
     }
 }

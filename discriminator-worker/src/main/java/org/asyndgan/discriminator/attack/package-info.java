@@ -3,4 +3,4 @@
  *
  * <p>{@code audit} runs {@code DenoiserAttacks}.
  */
-package org.asyndgan.cli.attack;
+package org.asyndgan.discriminator.attack;

@@ -1,4 +1,4 @@
-package org.asyndgan.cli.attack;
+package org.asyndgan.discriminator.attack;
 
 import java.util.ArrayList;
 import java.util.Collections;

@@ -1,8 +1,7 @@
-package org.asyndgan.cli.attack;
+package org.asyndgan.discriminator.attack;
 
 import java.util.List;
 import java.util.Locale;
-import org.asyndgan.segmentation.evaluation.TextTable;
 
 /**
  * The result of one reconstruction attack, as correlations of the detail that the mask does not explain.
@@ -11,25 +10,6 @@ import org.asyndgan.segmentation.evaluation.TextTable;
  * @param heldOut the null baseline: the same attack on held-out images; empty for a positive control
  */
 public record Reconstruction(String name, List<Double> members, List<Double> heldOut) {
-
-    static final List<String> COLUMNS =
-            List.of("reconstruction", "training images", "best", "held-out images", "difference");
-
-    public static TextTable table(List<Reconstruction> results) {
-        return new TextTable(COLUMNS, results.stream().map(Reconstruction::row).toList());
-    }
-
-    /** Returns the cells for {@link #COLUMNS}. */
-    List<String> row() {
-        double best = members.stream().max(Double::compare).orElseThrow();
-
-        return List.of(
-                name,
-                format("%.2f", mean(members)),
-                format("%.2f", best),
-                heldOut.isEmpty() ? "" : format("%.2f", mean(heldOut)),
-                heldOut.isEmpty() ? "" : difference());
-    }
 
     /** By how much the mean correlation of the training images exceeds that of the held-out ones. */
     public double gap() {
@@ -42,7 +22,7 @@ public record Reconstruction(String name, List<Double> members, List<Double> hel
         return format("%+.2f", gap()) + (Double.isNaN(error) ? "" : format(" ± %.2f", error));
     }
 
-    static double mean(List<Double> values) {
+    public static double mean(List<Double> values) {
         return values.stream().mapToDouble(value -> value).average().orElse(Double.NaN);
     }
 

@@ -165,7 +165,8 @@ class FederationTest {
             }
         }
 
-        assertThat(Files.readAllLines(Path.of("../infra/managed/rights.csv"))).isEqualTo(rows);
+        assertThat(Files.readAllLines(Path.of("../../infra/managed/rights.csv")))
+                .isEqualTo(rows);
     }
 
     @Test

@@ -1,4 +1,4 @@
-package org.asyndgan.cli.attack;
+package org.asyndgan.discriminator.attack;
 
 import java.util.Arrays;
 import org.apache.commons.math3.distribution.BetaDistribution;
