@@ -10,7 +10,6 @@
 
   <dependencies>
     <dependency><groupId>org.asyndgan</groupId><artifactId>base</artifactId></dependency>
-    <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>org.nd4j</groupId><artifactId>nd4j-native</artifactId></dependency>
     <dependency><groupId>org.nd4j</groupId><artifactId>nd4j-native</artifactId><classifier>${nd4j.natives}</classifier><scope>runtime</scope></dependency>
     <dependency><groupId>org.bytedeco</groupId><artifactId>javacpp</artifactId><classifier>${nd4j.platform}</classifier><scope>runtime</scope></dependency>

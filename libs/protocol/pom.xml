@@ -10,6 +10,5 @@
 
   <dependencies>
     <dependency><groupId>org.asyndgan</groupId><artifactId>imaging</artifactId></dependency>
-    <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
   </dependencies>
 </project>

@@ -123,6 +123,16 @@ class ModuleDirectionsTest {
             .because("one package an engine handles native memory");
 
     @ArchTest
+    static final ArchRule oneJackson = noClasses()
+            .that()
+            .doNotHaveSimpleName("AuditJson")
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage("com.fasterxml.jackson.databind..")
+            .because(
+                    "Jackson 2 is there only for Avro, Confluent's client and the broker, and has other defaults than Json.MAPPER");
+
+    @ArchTest
     static final ArchRule clocks = noClasses()
             .that()
             .resideInAnyPackage(

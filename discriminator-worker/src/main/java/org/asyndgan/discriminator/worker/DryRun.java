@@ -1,7 +1,5 @@
 package org.asyndgan.discriminator.worker;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.ObjectWriter;
 import jakarta.inject.Singleton;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -26,6 +24,7 @@ import org.asyndgan.base.FileErrors;
 import org.asyndgan.base.OutputLock;
 import org.asyndgan.base.PatientMinimum;
 import org.asyndgan.base.PrivateFiles;
+import org.asyndgan.base.format.Json;
 import org.asyndgan.discriminator.algorithm.denoiser.DenoiserPlan;
 import org.asyndgan.discriminator.algorithm.denoiser.DenoiserTraining;
 import org.asyndgan.discriminator.algorithm.denoiser.DenoiserVerdict;
@@ -55,6 +54,7 @@ import org.asyndgan.runtime.setting.WorkerArguments;
 import org.asyndgan.runtime.setting.WorkerProperties;
 import org.asyndgan.unet.RoundSchedule;
 import org.asyndgan.unet.WorkTime;
+import tools.jackson.databind.ObjectWriter;
 
 /**
  * Writes everything that a site would publish on joining a run to a folder, so that it can be reviewed first.
@@ -74,7 +74,7 @@ import org.asyndgan.unet.WorkTime;
 @Singleton
 final class DryRun {
 
-    private static final ObjectWriter JSON = new ObjectMapper().writerWithDefaultPrettyPrinter();
+    private static final ObjectWriter JSON = Json.MAPPER.writerWithDefaultPrettyPrinter();
 
     private static final String WORK_TIME = "\nOn this machine, the site would compute for ";
 
@@ -147,9 +147,9 @@ final class DryRun {
             }
             String summary = summary(disclosure(properties, images, plan) + workTime(plan), verdict, folder);
             writeMasks(masks, folder);
-            JSON.writeValue(
-                    folder.resolve("manifest.json").toFile(),
-                    plain(topics.sites(site).encode(manifest), ""));
+            Files.write(
+                    folder.resolve("manifest.json"),
+                    JSON.writeValueAsBytes(plain(topics.sites(site).encode(manifest), "")));
             Files.writeString(folder.resolve("later.txt"), later());
             Files.writeString(folder.resolve("run.json"), run.toJson());
             Files.write(
@@ -209,7 +209,7 @@ final class DryRun {
                     folder.resolve(file), mask.labels(), ClassColours.of(run).rgb());
             records.add(plain(topics.masks(site).encode(mask), file));
         }
-        JSON.writeValue(folder.resolve("masks.json").toFile(), records);
+        Files.write(folder.resolve("masks.json"), JSON.writeValueAsBytes(records));
     }
 
     private String summary(String disclosure, String verdict, Path folder) {

@@ -184,21 +184,6 @@ public final class Migrations {
         return stored;
     }
 
-    public static com.fasterxml.jackson.databind.JsonNode profile(
-            Object source, com.fasterxml.jackson.databind.JsonNode stored) throws java.io.IOException {
-        return new com.fasterxml.jackson.databind.ObjectMapper()
-                .readTree(
-                        profile(source, Json.MAPPER.readTree(stored.toString())).toString());
-    }
-
-    public static com.fasterxml.jackson.databind.JsonNode unchanged(
-            Object source, com.fasterxml.jackson.databind.JsonNode stored) {
-        if (stored instanceof com.fasterxml.jackson.databind.node.ObjectNode fields && fields.has(StoredFormat.FIELD)) {
-            StoredFormat.require(source, fields.remove(StoredFormat.FIELD).toString());
-        }
-        return stored;
-    }
-
     /** Removes and checks the format among the entries of a file that has the same ones in all formats. */
     public static void unchanged(Object source, Map<String, ?> entries, String field) {
         if (entries.containsKey(field)) {

@@ -52,11 +52,6 @@ public final class StoredFormat {
         return content.objectNode().put(FIELD, CURRENT).setAll(content);
     }
 
-    public static com.fasterxml.jackson.databind.node.ObjectNode stated(
-            com.fasterxml.jackson.databind.node.ObjectNode content) {
-        return content.objectNode().put(FIELD, CURRENT).setAll(content);
-    }
-
     /** Checks the file that states the format of the files beside it, if there is one. */
     public static void requireStamp(Path stamp) {
         try {
