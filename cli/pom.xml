@@ -16,14 +16,13 @@
 
   <dependencies>
     <dependency><groupId>org.asyndgan</groupId><artifactId>federation</artifactId></dependency>
+    <dependency><groupId>org.asyndgan</groupId><artifactId>runs</artifactId></dependency>
     <dependency><groupId>org.asyndgan</groupId><artifactId>local-stack</artifactId></dependency>
     <dependency><groupId>org.asyndgan</groupId><artifactId>generator-worker</artifactId></dependency>
     <dependency><groupId>org.asyndgan</groupId><artifactId>discriminator-worker</artifactId></dependency>
     <dependency><groupId>org.asyndgan</groupId><artifactId>segmentation-trainer</artifactId></dependency>
 
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
-    <dependency><groupId>org.apache.commons</groupId><artifactId>commons-math3</artifactId></dependency>
-    <dependency><groupId>com.google.guava</groupId><artifactId>guava</artifactId></dependency>
     <dependency><groupId>me.tongfei</groupId><artifactId>progressbar</artifactId></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
@@ -134,18 +133,6 @@
   </profiles>
 
   <build>
-    <resources>
-      <resource>
-        <directory>src/main/resources</directory>
-        <filtering>false</filtering>
-        <excludes><exclude>org/asyndgan/cli/dataset/version.properties</exclude></excludes>
-      </resource>
-      <resource>
-        <directory>src/main/resources</directory>
-        <filtering>true</filtering>
-        <includes><include>org/asyndgan/cli/dataset/version.properties</include></includes>
-      </resource>
-    </resources>
     <plugins>
       <plugin>
         <groupId>org.codehaus.mojo</groupId><artifactId>build-helper-maven-plugin</artifactId>
@@ -156,6 +143,7 @@
             <configuration>
               <sources>
                 <source>src/fixtures/java</source>
+                <source>../libs/runs/src/fixtures/java</source>
                 <source>../libs/runtime/src/fixtures/java</source>
                 <source>../libs/kafka/src/fixtures/java</source>
               </sources>

@@ -19,7 +19,7 @@ import java.time.Instant;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** base ← imaging ← protocol, nn ← networks ← kafka ← runtime ← unet ← the three workers ← cli. */
+/** base ← imaging ← protocol, nn ← networks ← kafka ← runtime ← unet ← the three workers ← runs ← cli. */
 @AnalyzeClasses(packages = "org.asyndgan", importOptions = ImportOption.DoNotIncludeTests.class)
 class ModuleDirectionsTest {
 
@@ -92,6 +92,10 @@ class ModuleDirectionsTest {
     static final ArchRule federation = knowsNone(
                     "federation", "org.asyndgan.runtime..", "org.asyndgan..worker..", "org.asyndgan.cli..")
             .because("kits and rights are made before any worker runs");
+
+    @ArchTest
+    static final ArchRule runs = knowsNone("runs", "org.asyndgan.cli..", "picocli..")
+            .because("plans, data sets and reports are made and tested without a command line");
 
     @ArchTest
     static final ArchRule evaluation = knowsNone(

@@ -5,9 +5,9 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import org.asyndgan.cli.option.MainOptions;
 import org.asyndgan.cli.option.RunFlags;
-import org.asyndgan.cli.plan.Preset;
-import org.asyndgan.cli.plan.RunFolder;
-import org.asyndgan.cli.plan.Scoring;
+import org.asyndgan.runs.plan.Preset;
+import org.asyndgan.runs.plan.RunFolder;
+import org.asyndgan.runs.plan.Scoring;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 

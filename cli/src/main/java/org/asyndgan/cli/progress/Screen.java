@@ -19,9 +19,9 @@ import me.tongfei.progressbar.ProgressBarBuilder;
 import me.tongfei.progressbar.ProgressState;
 import org.asyndgan.base.Progress;
 import org.asyndgan.base.TimeLeft;
-import org.asyndgan.cli.dataset.ProgressDisplay;
 import org.asyndgan.imaging.dataset.WarningCode;
 import org.asyndgan.imaging.inspect.Inspection;
+import org.asyndgan.runs.dataset.ProgressDisplay;
 
 /**
  * Prints a command's stages. A terminal shows one progress bar with the time left below the current stage; other output

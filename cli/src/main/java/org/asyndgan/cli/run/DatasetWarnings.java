@@ -9,7 +9,7 @@ import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FileErrors;
 import org.asyndgan.base.format.Migrations;
-import org.asyndgan.cli.plan.RunFolder;
+import org.asyndgan.runs.plan.RunFolder;
 import org.asyndgan.segmentation.evaluation.ResultFolder;
 
 /** Stores the generator's warnings for the report of a resumed run, because a finished generator does not repeat them. */

@@ -7,9 +7,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import org.asyndgan.base.Progress;
-import org.asyndgan.cli.plan.LocalData;
 import org.asyndgan.cli.progress.Screen;
 import org.asyndgan.protocol.RunEvent;
+import org.asyndgan.runs.plan.LocalData;
 import org.asyndgan.runtime.Worker;
 import org.asyndgan.runtime.setting.WorkerArguments;
 

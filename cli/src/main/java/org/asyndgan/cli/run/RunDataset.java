@@ -6,9 +6,9 @@ import java.util.Optional;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FolderTree;
-import org.asyndgan.cli.dataset.DatasetCopies;
-import org.asyndgan.cli.dataset.SyntheticFolder;
-import org.asyndgan.cli.plan.RunFolder;
+import org.asyndgan.runs.dataset.DatasetCopies;
+import org.asyndgan.runs.dataset.SyntheticFolder;
+import org.asyndgan.runs.plan.RunFolder;
 import org.asyndgan.segmentation.algorithm.DatasetValidation;
 import org.asyndgan.segmentation.algorithm.SampleFile;
 

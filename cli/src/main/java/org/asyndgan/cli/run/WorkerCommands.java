@@ -5,13 +5,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
-import org.asyndgan.cli.plan.LocalData;
-import org.asyndgan.cli.plan.LocalSettings;
-import org.asyndgan.cli.plan.RunFolder;
 import org.asyndgan.discriminator.algorithm.secret.SimulatedSecret;
 import org.asyndgan.discriminator.worker.SiteSecret;
 import org.asyndgan.imaging.dataset.LabelMapping;
 import org.asyndgan.localstack.LocalStack;
+import org.asyndgan.runs.plan.LocalData;
+import org.asyndgan.runs.plan.LocalSettings;
+import org.asyndgan.runs.plan.RunFolder;
 import org.asyndgan.segmentation.worker.SegmenterProperties;
 
 /** The command lines of a local run's workers. */

@@ -7,10 +7,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import org.asyndgan.cli.plan.LocalSettings;
-import org.asyndgan.cli.plan.RunFolder;
-import org.asyndgan.cli.plan.Scoring;
 import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.runs.plan.LocalSettings;
+import org.asyndgan.runs.plan.RunFolder;
+import org.asyndgan.runs.plan.Scoring;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

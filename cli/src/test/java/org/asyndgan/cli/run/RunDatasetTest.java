@@ -2,8 +2,8 @@ package org.asyndgan.cli.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.asyndgan.cli.dataset.TestSamples.ORIGIN;
-import static org.asyndgan.cli.dataset.TestSamples.PICTURES;
+import static org.asyndgan.runs.dataset.TestSamples.ORIGIN;
+import static org.asyndgan.runs.dataset.TestSamples.PICTURES;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -12,11 +12,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.asyndgan.cli.TinyTraining;
-import org.asyndgan.cli.dataset.DatasetCopies;
-import org.asyndgan.cli.dataset.TestSamples;
-import org.asyndgan.cli.plan.LocalSettings;
-import org.asyndgan.cli.plan.RunFolder;
-import org.asyndgan.cli.plan.Scoring;
+import org.asyndgan.runs.dataset.DatasetCopies;
+import org.asyndgan.runs.dataset.TestSamples;
+import org.asyndgan.runs.plan.LocalSettings;
+import org.asyndgan.runs.plan.RunFolder;
+import org.asyndgan.runs.plan.Scoring;
 import org.asyndgan.segmentation.algorithm.SampleFile;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;

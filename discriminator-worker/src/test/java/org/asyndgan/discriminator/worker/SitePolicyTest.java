@@ -157,7 +157,7 @@ class SitePolicyTest {
 
     @Test
     void theDefaultRulesAcceptTheLargePreset() throws IOException {
-        String preset = Files.readString(Path.of("../cli/src/main/resources/org/asyndgan/cli/plan/large.json"));
+        String preset = Files.readString(Path.of("../libs/runs/src/main/resources/org/asyndgan/runs/plan/large.json"));
         RunSettings run = RunSettings.DEFAULT.with("image.size", 512).with(RunSettings.valuesIn(preset));
 
         assertThatCode(() -> policy().check(run, true)).doesNotThrowAnyException();

@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
-import org.asyndgan.cli.plan.RunFolder;
+import org.asyndgan.runs.plan.RunFolder;
 
 /**
  * Starts subcommands as child processes, with this process's Java runtime, class path and JVM options.

@@ -8,15 +8,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.asyndgan.cli.plan.LocalData;
-import org.asyndgan.cli.plan.LocalSettings;
-import org.asyndgan.cli.plan.RunFolder;
-import org.asyndgan.cli.plan.Scoring;
 import org.asyndgan.cli.run.WorkerCommands;
 import org.asyndgan.kafka.link.RunAdmin;
 import org.asyndgan.kafka.log.LinkSettings;
 import org.asyndgan.localstack.LocalStack;
 import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.runs.plan.LocalData;
+import org.asyndgan.runs.plan.LocalSettings;
+import org.asyndgan.runs.plan.RunFolder;
+import org.asyndgan.runs.plan.Scoring;
 import org.asyndgan.runtime.StopSignal;
 
 /**

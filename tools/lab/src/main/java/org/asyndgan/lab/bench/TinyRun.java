@@ -4,10 +4,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
-import org.asyndgan.cli.plan.RunFolder;
 import org.asyndgan.localstack.LocalStack;
 import org.asyndgan.protocol.FoldMode;
 import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.runs.plan.RunFolder;
 
 /**
  * A run that finishes in seconds, using two sites with generated test images and the smallest networks. Each site has

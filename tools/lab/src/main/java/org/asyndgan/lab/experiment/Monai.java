@@ -14,9 +14,9 @@ import java.util.function.Consumer;
 import org.asyndgan.base.FolderTree;
 import org.asyndgan.base.OnExit;
 import org.asyndgan.base.format.Json;
-import org.asyndgan.cli.dataset.RealFolder;
-import org.asyndgan.cli.plan.LocalData;
-import org.asyndgan.cli.plan.RunFolder;
+import org.asyndgan.runs.dataset.RealFolder;
+import org.asyndgan.runs.plan.LocalData;
+import org.asyndgan.runs.plan.RunFolder;
 
 /**
  * Scores exported files with {@code infra/monai/train.py}, which shares no network, normalisation or augmentation with the

@@ -3,12 +3,12 @@ package org.asyndgan.lab.experiment;
 import java.nio.file.Path;
 import java.util.List;
 import org.asyndgan.base.LazyList;
-import org.asyndgan.cli.dataset.SyntheticFolder;
 import org.asyndgan.generator.algorithm.dataset.GeneratorFile;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.FieldOfView;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SyntheticSample;
+import org.asyndgan.runs.dataset.SyntheticFolder;
 import org.asyndgan.segmentation.algorithm.SampleFile;
 
 /** The pictures or volumes of one stage of a run. */

@@ -14,8 +14,6 @@ import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.LazyList;
 import org.asyndgan.base.Progress;
 import org.asyndgan.base.Seed;
-import org.asyndgan.cli.plan.LocalData;
-import org.asyndgan.cli.plan.RunFolder;
 import org.asyndgan.discriminator.algorithm.LocalSite;
 import org.asyndgan.discriminator.algorithm.denoiser.DenoiserPlan;
 import org.asyndgan.discriminator.algorithm.denoiser.DenoiserTraining;
@@ -43,6 +41,8 @@ import org.asyndgan.protocol.MaskUse;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SharedMask;
 import org.asyndgan.protocol.SiteId;
+import org.asyndgan.runs.plan.LocalData;
+import org.asyndgan.runs.plan.RunFolder;
 import org.asyndgan.segmentation.algorithm.SampleFile;
 import org.asyndgan.unet.SegmentationData;
 

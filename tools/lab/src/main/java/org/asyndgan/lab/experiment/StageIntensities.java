@@ -2,12 +2,12 @@ package org.asyndgan.lab.experiment;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.asyndgan.cli.plan.LocalData;
 import org.asyndgan.imaging.intensity.ClassIntensities;
 import org.asyndgan.imaging.intensity.IntensityComparison;
 import org.asyndgan.imaging.intensity.SyntheticMedians;
 import org.asyndgan.lab.experiment.StageImages.Stage;
 import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.runs.plan.LocalData;
 import org.asyndgan.segmentation.evaluation.TextTable;
 
 /** Finds the stage at which a class's intensity drifts, by comparing its median with that in the files of all sites. */

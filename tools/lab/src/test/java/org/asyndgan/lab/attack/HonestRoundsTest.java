@@ -8,8 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.asyndgan.base.FloatTensor;
-import org.asyndgan.cli.plan.Preset;
-import org.asyndgan.cli.plan.RunPlanner;
 import org.asyndgan.discriminator.algorithm.round.RoundData;
 import org.asyndgan.imaging.dataset.DatasetFolder;
 import org.asyndgan.imaging.dataset.Preparation;
@@ -19,6 +17,8 @@ import org.asyndgan.lab.attack.HostileRounds.Outcome;
 import org.asyndgan.lab.attack.HostileRounds.Site;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SiteId;
+import org.asyndgan.runs.plan.Preset;
+import org.asyndgan.runs.plan.RunPlanner;
 import org.asyndgan.unet.SegmentationTraining;
 import org.junit.jupiter.api.Test;
 

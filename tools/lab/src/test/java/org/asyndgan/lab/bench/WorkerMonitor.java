@@ -12,9 +12,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
-import org.asyndgan.cli.plan.RunFolder;
 import org.asyndgan.kafka.link.RunTail;
 import org.asyndgan.protocol.FoldRecord;
+import org.asyndgan.runs.plan.RunFolder;
 
 /** Observes the workers from outside, through the journal, logs and HTTP. */
 final class WorkerMonitor implements AutoCloseable {

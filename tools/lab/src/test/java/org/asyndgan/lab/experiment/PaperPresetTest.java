@@ -8,13 +8,13 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.commons.math3.stat.correlation.PearsonsCorrelation;
-import org.asyndgan.cli.plan.Preset;
 import org.asyndgan.imaging.dataset.Modality;
 import org.asyndgan.imaging.dataset.Preparation;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.runs.plan.Preset;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 

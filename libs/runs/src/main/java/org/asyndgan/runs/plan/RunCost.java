@@ -1,0 +1,90 @@
+package org.asyndgan.runs.plan;
+
+import java.nio.file.Path;
+import org.asyndgan.base.DiskSpace;
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.base.FloatTensor;
+import org.asyndgan.discriminator.algorithm.denoiser.DenoiserPlan;
+import org.asyndgan.generator.algorithm.folding.GeneratorMemory;
+import org.asyndgan.imaging.dataset.CaseMemory;
+import org.asyndgan.imaging.inspect.DataProfile;
+import org.asyndgan.nn.backend.Engine;
+import org.asyndgan.nn.backend.MemoryEstimate;
+import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.segmentation.algorithm.SampleFile;
+import org.asyndgan.unet.RoundSchedule;
+import org.asyndgan.unet.SegmentationTraining;
+import org.asyndgan.unet.WorkTime;
+
+/** What a run needs if all its workers share this machine: time, memory and disk space. */
+public record RunCost(RunSettings run, DataProfile data) {
+
+    /** The JVM, the broker and the registry, and the scans that are being read. */
+    private static final long BASE_MEMORY = 2L << 30;
+
+    private long samples() {
+        return run.samples(data.trainingImages()
+                * (run.geometry().asksForVolumes() ? 1L : run.image().views()));
+    }
+
+    /** Gives the size of the data set in one line, and says if the default limit has cut it. */
+    public String describeDataset() {
+        boolean isCut = run.generator().samples() == 0 && samples() == RunSettings.MAX_DEFAULT_SAMPLES;
+        return "Data set: about " + samples() + " synthetic images for " + data.trainingImages() + " real ones, "
+                + (long) Math.ceil(samples() * run.geometry().bytesPerSample() / 0x1p20) + " MiB"
+                + (isCut ? ". That is the default limit" : "") + "; choose another size with --generator-samples";
+    }
+
+    /** Measures this machine for a few seconds, with the threads that the engine is set to, and returns the cost in one line. */
+    public String describe() {
+        return "On this machine the run takes " + WorkTime.describe(seconds()) + ", with about "
+                + gibibytes(memoryBytes()) + " of memory and " + gibibytes(diskBytes()) + " of disk space.";
+    }
+
+    private double seconds() {
+        var time = new WorkTime(run);
+        long uNetSteps = run.segmentation().steps();
+        double shared =
+                RunPlanner.denoiserSteps(run, data).mapToDouble(time::denoiser).sum()
+                        + time.images(samples())
+                        + time.uNet(
+                                run.hasRounds()
+                                        ? RoundSchedule.totalSteps(run, data.trainingSites())
+                                                + data.trainingSites() * uNetSteps
+                                        : uNetSteps);
+        return time.generator() + shared / Engine.networksAtOnce();
+    }
+
+    private long memoryBytes() {
+        MemoryEstimate all = GeneratorMemory.ofTraining(run, data.trainingSites());
+        for (int site = 0; site < data.trainingSites(); site++) {
+            all = all.plus(run.draftSteps() > 0 ? DenoiserPlan.memory(run) : SegmentationTraining.memory(run));
+        }
+        return BASE_MEMORY + all.heapBytes() + all.nativeBytes();
+    }
+
+    /** The prepared real images, the batches and answers in Kafka, and the data set. */
+    private long diskBytes() {
+        long pixels = (long) run.image().size() * run.image().size();
+        long messages = run.draftSteps() * FloatTensor.elements(run.geometry().draftBatchShape())
+                + (run.steps() - run.draftSteps())
+                        * FloatTensor.elements(run.geometry().batchShape());
+        return CaseMemory.keptBytes(data.trainingImages() * pixels, run.dataset())
+                + 2 * messages
+                + SampleFile.COPIES_WHEN_WRITTEN * samples() * run.geometry().bytesPerSample();
+    }
+
+    /** Fails with ADG-624 if the disk of this folder has too little free space. */
+    public void requireDisk(Path folder) {
+        DiskSpace.require(
+                folder,
+                diskBytes(),
+                ErrorCode.RESULT_UNUSABLE,
+                "The run",
+                "choose another folder with --runs, or lower --generator-samples");
+    }
+
+    private static String gibibytes(long bytes) {
+        return (long) Math.ceil(bytes / 0x1p30) + " GiB";
+    }
+}
