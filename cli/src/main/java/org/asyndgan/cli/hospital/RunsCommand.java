@@ -6,6 +6,7 @@ import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.asyndgan.base.CodedException;
@@ -17,6 +18,9 @@ import org.asyndgan.discriminator.approval.AuditLog;
 import org.asyndgan.discriminator.approval.MissedRuns;
 import org.asyndgan.discriminator.approval.RunReview;
 import org.asyndgan.discriminator.approval.SiteDecisions;
+import org.asyndgan.discriminator.status.DeclineEffect;
+import org.asyndgan.discriminator.status.RunOverview;
+import org.asyndgan.discriminator.status.SiteStatus;
 import org.asyndgan.discriminator.worker.ImageCaches;
 import org.asyndgan.discriminator.worker.SitePurge;
 import picocli.CommandLine.Command;
@@ -73,18 +77,32 @@ public final class RunsCommand implements Runnable {
     @Override
     public void run() {
         SiteDecisions decisions = decisions();
-        List<RunReview> reviews = decisions.reviews();
+        List<RunOverview> runs = new SiteStatus(decisions.log()).runs();
         describePause(decisions);
-        reviews.forEach(review -> print(String.format("%-24s %s", review.run(), review.state())));
+        for (RunOverview run : runs) {
+            print(String.format("%-24s %s", run.run(), run.state()));
+            if (run.hasJoined() || run.stage().isWorking()) {
+                details(run).forEach(line -> print("    " + line));
+            }
+        }
         decisions.missedRuns().names().forEach(run -> print("Run " + run + " has " + MissedRuns.ADVICE));
         print(
-                reviews.isEmpty()
+                runs.isEmpty()
                         ? "The site has not reviewed any runs yet."
                         : "`asyndgan runs show RUN` prints the details of a run.");
         if (decisions.log().history().hasTooManyNewRuns(Instant.now())) {
             print("The site reviews only one new run per hour until you approve or decline one of these.");
         }
         print("The audit log is " + decisions.log().file());
+    }
+
+    private static List<String> details(RunOverview run) {
+        List<String> lines = new ArrayList<>();
+        run.progress().ifPresent(report -> lines.add(report.text(Instant.now(), /* hasSteps= */ true)));
+        lines.add(run.sent().text());
+        run.denoiserWarning().ifPresent(lines::add);
+        lines.addAll(run.result());
+        return lines;
     }
 
     private void describePause(SiteDecisions decisions) {
@@ -120,6 +138,8 @@ public final class RunsCommand implements Runnable {
             print("To approve: " + command + "approve " + run + " --sha256 " + review.sha256() + where + BY);
         }
         if (review.isDeclinable()) {
+            print("If you decline: "
+                    + new SiteStatus(decisions.log()).of(run).declineEffect().text());
             print("To decline: " + command + "decline " + run + where + BY);
         }
     }
@@ -142,7 +162,9 @@ public final class RunsCommand implements Runnable {
                     + (review.differences().isEmpty() ? " none" : ""));
             review.differences().forEach(difference -> print("  " + difference));
         }
-        print("\nState: " + review.state());
+        RunOverview overview = new SiteStatus(decisions.log()).of(run);
+        print("\nState: " + overview.state());
+        details(overview).forEach(this::print);
         print("Last decision: " + (review.decision().isEmpty() ? "none" : review.decision()));
         warn(review);
     }
@@ -211,6 +233,17 @@ public final class RunsCommand implements Runnable {
                             description = "Reason; it is not sent to the centre.")
                     String note) {
         SiteDecisions decisions = decisionsOn(run);
+        DeclineEffect effect = new SiteStatus(decisions.log()).of(run).declineEffect();
+        print(effect.text());
+        Console terminal = System.console();
+        if (effect == DeclineEffect.TOO_LATE && terminal != null && terminal.isTerminal()) {
+            spec.commandLine().getOut().flush();
+            if (!"yes".equalsIgnoreCase(terminal.readLine("Type yes to decline all the same: "))) {
+                throw new CodedException(
+                        ErrorCode.RUN_NOT_APPROVABLE,
+                        "Run " + run + " was not declined, because the answer was not yes.");
+            }
+        }
         decisions.decline(run, by(), note);
         new ImageCaches(decisions.log()).discardUnused(Optional.empty());
         print("Run " + run + " is declined at this site.");

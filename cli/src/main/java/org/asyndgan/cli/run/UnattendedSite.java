@@ -1,9 +1,5 @@
 package org.asyndgan.cli.run;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,18 +7,14 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
-import org.asyndgan.discriminator.algorithm.denoiser.DenoiserTraining;
-import org.asyndgan.discriminator.algorithm.denoiser.DenoiserVerdict;
-import org.asyndgan.discriminator.algorithm.round.SiteModels;
 import org.asyndgan.discriminator.approval.AuditEntry;
 import org.asyndgan.discriminator.approval.AuditLog;
-import org.asyndgan.discriminator.approval.SiteDecisions;
 import org.asyndgan.discriminator.approval.SiteHistory;
-import org.asyndgan.unet.ModelFiles;
+import org.asyndgan.discriminator.status.RunOverview;
+import org.asyndgan.discriminator.status.SiteStatus;
 
 /**
- * A site of a local run, which has no operator to resume or restart it. Its state is read from its audit log, because
- * events may be lost or belong to an earlier start.
+ * A site of a local run, which has no operator to resume or restart it. Its state is read from its records.
  */
 final class UnattendedSite {
 
@@ -31,15 +23,13 @@ final class UnattendedSite {
     private final String run;
     private final AuditLog log;
     private final Path alarmPicture;
-    private final Path modelSummary;
 
     UnattendedSite(Path state, String name, String run) {
         this.state = state.toAbsolutePath();
         this.name = name;
         this.run = run;
         this.log = new AuditLog(state, name);
-        this.alarmPicture = new SiteDecisions(log).copyAlarmPicture(run);
-        this.modelSummary = ModelFiles.ofSite(state, run, name).resolve(SiteModels.SUMMARY);
+        this.alarmPicture = log.layout().copyAlarmPicture(run);
     }
 
     String role() {
@@ -48,32 +38,23 @@ final class UnattendedSite {
 
     /** Returns why the site has no denoiser, or one whose training was cut short, once it has joined the run. */
     Optional<String> denoiserWarning() {
-        SiteHistory history = log.history();
-        return history.openRuns().stream()
-                .flatMap(seen -> warningIn(history.denoiser(seen.sha256())).stream())
-                .map(warning -> "Site " + name + ": " + warning)
-                .findAny();
-    }
-
-    private static Optional<String> warningIn(String verdict) {
-        int start = verdict.startsWith(DenoiserVerdict.PASSED.description())
-                ? verdict.indexOf(DenoiserTraining.CUT_SHORT)
-                : 0;
-        return start < 0 || verdict.isEmpty() ? Optional.empty() : Optional.of(verdict.substring(start));
+        return overview().flatMap(RunOverview::denoiserWarning).map(this::named);
     }
 
     /** Returns the site's own warnings that the final model is worse on its patients than another U-Net. */
     List<String> modelWarnings() {
-        try {
-            return Files.readAllLines(modelSummary).stream()
-                    .filter(line -> line.startsWith(SiteModels.WORSE))
-                    .map(line -> "Site " + name + ": " + line)
-                    .toList();
-        } catch (NoSuchFileException e) {
-            return List.of();
-        } catch (IOException e) {
-            throw new UncheckedIOException("Cannot read " + modelSummary, e);
-        }
+        return overview().stream()
+                .flatMap(overview -> overview.model().warnings().stream())
+                .map(this::named)
+                .toList();
+    }
+
+    private Optional<RunOverview> overview() {
+        return log.history().hasSeen(run) ? Optional.of(new SiteStatus(log).of(run)) : Optional.empty();
+    }
+
+    private String named(String warning) {
+        return "Site " + name + ": " + warning;
     }
 
     /** Throws ADG-714 if the generator could wait for this site indefinitely. */
@@ -91,7 +72,9 @@ final class UnattendedSite {
             throw unavailable("has lost its approval, because its audit log has lost an entry ("
                     + ErrorCode.AUDIT_LOG_UNUSABLE + "). Free disk space if the disk is full. " + howToResume());
         }
-        if (pause.isPresent() && pause.get().by().equals(AuditEntry.WORKER)) {
+        if (pause.flatMap(AuditEntry::pause)
+                .filter(cause -> !cause.isByPerson())
+                .isPresent()) {
             throw unavailable("has paused itself: " + pause.get().text() + ". Free disk space if the disk is full. "
                     + howToResume() + " If the pause recurs, start a run with a new name.");
         }

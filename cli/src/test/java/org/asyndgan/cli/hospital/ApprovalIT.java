@@ -160,7 +160,7 @@ class ApprovalIT {
                         "masks",
                         "" + read(topics.masks(APPROVES)).size()));
         assertThat(Files.readString(audit.file())).doesNotContain(".png");
-        assertThat(runs(0, APPROVES)).containsPattern("pilot +closed");
+        assertThat(runs(0, APPROVES)).containsPattern("pilot +finished");
     }
 
     /** Whether the generator has reported an event that matches "site state reason". */

@@ -12,9 +12,8 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
 import org.asyndgan.cli.Asyndgan;
-import org.asyndgan.discriminator.algorithm.denoiser.DenoiserTraining;
 import org.asyndgan.discriminator.algorithm.denoiser.DenoiserVerdict;
-import org.asyndgan.discriminator.algorithm.round.SiteModels;
+import org.asyndgan.discriminator.algorithm.round.ModelTexts;
 import org.asyndgan.discriminator.approval.AuditEntry;
 import org.asyndgan.discriminator.approval.AuditEvent;
 import org.asyndgan.discriminator.approval.AuditLog;
@@ -118,16 +117,19 @@ class UnattendedSiteTest {
         assertThat(cache.getParent()).doesNotExist();
     }
 
+    /** The entries have no details, as in the log of version 0.8.0. */
     @Test
     void reportsADenoiserThatIsMissingOrWasCutShort() {
-        var site = new UnattendedSite(state, "mercy", "first");
+        var site = new UnattendedSite(state, "mercy", "pilot");
         append(AuditEvent.SEEN, "");
         assertThat(site.denoiserWarning()).isEmpty();
 
         append(AuditEvent.DENOISER, DenoiserVerdict.PASSED.description() + " Its gap is small.");
         assertThat(site.denoiserWarning()).isEmpty();
 
-        append(AuditEvent.DENOISER, DenoiserVerdict.PASSED.description() + " " + DenoiserTraining.CUT_SHORT + " here.");
+        append(
+                AuditEvent.DENOISER,
+                DenoiserVerdict.PASSED.description() + " The denoiser's training was cut short here.");
         assertThat(site.denoiserWarning()).hasValue("Site mercy: The denoiser's training was cut short here.");
 
         append(AuditEvent.DENOISER, DenoiserVerdict.FAILED.description());
@@ -136,11 +138,12 @@ class UnattendedSiteTest {
 
     @Test
     void repeatsOnlyTheWarningsOfTheSitesSummary() throws IOException {
-        var site = new UnattendedSite(state, "mercy", "first");
+        var site = new UnattendedSite(state, "mercy", "pilot");
+        append(AuditEvent.SEEN, "");
         assertThat(site.modelWarnings()).isEmpty();
 
-        Path models = Files.createDirectories(state.resolve("first/model-mercy"));
-        Files.write(models.resolve(SiteModels.SUMMARY), List.of("Dice:", SiteModels.WORSE + " than ours."));
+        Path models = Files.createDirectories(state.resolve("pilot/model-mercy"));
+        Files.write(models.resolve(ModelTexts.SUMMARY), List.of("Dice:", "The final model is WORSE than ours."));
 
         assertThat(site.modelWarnings()).containsExactly("Site mercy: The final model is WORSE than ours.");
     }

@@ -82,6 +82,23 @@ public final class AnswerJournal {
         return journal;
     }
 
+    /** Reads the counts of a journal that a worker may be writing; empty if the file is missing or unreadable. */
+    public static Optional<Counts> countsIn(Path file) {
+        // Closing any channel of a file releases all locks of this process on it.
+        synchronized (AnswerJournal.class) {
+            try (FileChannel channel = FileChannel.open(file, READ)) {
+                channel.lock(0, Long.MAX_VALUE, /* shared= */ true);
+                Header header = Header.read(channel);
+                return Optional.of(new Counts(header.count(), header.drafts()));
+            } catch (IOException _) {
+                return Optional.empty();
+            }
+        }
+    }
+
+    /** The answers that a site has sent in a run, and the denoiser's part of them. */
+    public record Counts(long answers, long drafts) {}
+
     /** Takes over the file. An older worker with the same state folder gets ADG-121 at its next answer. */
     void claim() {
         withLock(channel -> {

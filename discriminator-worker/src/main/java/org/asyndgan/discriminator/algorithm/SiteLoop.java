@@ -189,6 +189,7 @@ public final class SiteLoop {
         long stepsBefore = discriminator.steps();
         switch (answerOrLeave(received.batch())) {
             case SiteCorrection correction -> {
+                outbox.requireOpen();
                 journal.addGradient(received, stepsBefore, discriminator.steps(), denoiser.fingerprint(), logged);
                 position = received.offset() + 1;
                 send(received.batch(), correction, start);
@@ -342,7 +343,6 @@ public final class SiteLoop {
 
     private void send(SyntheticBatch batch, SiteCorrection correction, long startNanos) {
         Duration computeTime = Duration.ofNanos(nanoTime.getAsLong() - startNanos);
-        observer.sending();
         outbox.answer(sendsRealScores ? correction : correction.withoutRealImages(), position);
         logged = position;
         if (batch.isDraft()) {
@@ -359,7 +359,7 @@ public final class SiteLoop {
 
     private void refuse(long end, SiteRefusal refusal) {
         if (isJoined()) {
-            observer.sending();
+            outbox.requireOpen();
         }
         journal.addRefusal(end, answers(), denoiser.answers(), logged);
         position = end;
@@ -381,10 +381,8 @@ public final class SiteLoop {
     private void transitionTo(Participation next) {
         if (!next.equals(participation)) {
             participation = participation.transitionTo(next);
-            observer.changing(next);
             if (isJoined()) {
-                outbox.share(discriminator.masks().all(), observer::sending);
-                observer.sending();
+                outbox.share(discriminator.masks().all(), outbox::requireOpen);
             }
             present();
         }

@@ -3,7 +3,6 @@ package org.asyndgan.discriminator.algorithm;
 import java.time.Duration;
 import org.asyndgan.discriminator.algorithm.copycheck.CopyAlarm;
 import org.asyndgan.discriminator.algorithm.gradient.SiteDiscriminator;
-import org.asyndgan.protocol.Participation;
 import org.asyndgan.protocol.SiteCorrection;
 import org.asyndgan.protocol.SyntheticBatch;
 import org.asyndgan.runtime.checkpoint.SnapshotSchedule;
@@ -12,12 +11,6 @@ import org.asyndgan.runtime.checkpoint.SnapshotSchedule;
 public interface SiteObserver extends SnapshotSchedule.Observer {
 
     SiteObserver NONE = new SiteObserver() {};
-
-    /** Called when the site's state changes, before masks or manifest are sent, so the change can be logged first. */
-    default void changing(Participation next) {}
-
-    /** Called just before a joined site sends a mask or an answer. Throws to prevent that, which ends the loop. */
-    default void sending() {}
 
     /** Called when the site is ready for new batches, after replaying {@code replayed} old ones. */
     default void started(long position, long replayed) {}

@@ -7,8 +7,10 @@ import java.time.temporal.ChronoUnit;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
-import org.asyndgan.protocol.Participation;
+import org.asyndgan.discriminator.stage.Pause;
+import org.asyndgan.discriminator.stage.SiteStage;
 import org.asyndgan.protocol.RunSettings;
 
 /**
@@ -33,6 +35,9 @@ public record AuditEntry(
     /** The author of all entries that were not caused by a person. */
     public static final String WORKER = "worker";
 
+    /** The detail of a {@link AuditEvent#DENOISER} entry that holds its warning, which may be empty. */
+    public static final String WARNING = "warning";
+
     public AuditEntry {
         Objects.requireNonNull(type);
         at = Objects.requireNonNullElse(at, "");
@@ -55,10 +60,31 @@ public record AuditEntry(
         return of(type, WORKER, text).about(run.name(), SiteDecisions.sha256(run));
     }
 
+    /** The entry that records a site's stage. Its text is the state as the centre learns it. */
+    public static AuditEntry of(RunSettings run, SiteStage stage) {
+        return ofWorker(run, AuditEvent.STATE, stage.participation().toString()).withDetails(StageCodec.encode(stage));
+    }
+
+    /** The entry with which the worker pauses the site. */
+    public static AuditEntry of(RunSettings run, Pause pause) {
+        return ofWorker(run, AuditEvent.PAUSED, pause.participation().reason())
+                .withDetails(Map.of(StageCodec.CAUSE, pause.name()));
+    }
+
+    /** The pause that this entry begins, if any. Throws {@link IllegalArgumentException} if its details are damaged. */
+    public Optional<Pause> pause() {
+        if (type == AuditEvent.PAUSED) {
+            return Optional.of(
+                    by.equals(WORKER) ? Pause.valueOf(details.getOrDefault(StageCodec.CAUSE, "")) : Pause.BY_PERSON);
+        }
+        return Optional.ofNullable(Map.of(AuditEvent.SHUT_DOWN, Pause.SHUT_DOWN, AuditEvent.LOST, Pause.ENTRY_LOST)
+                .get(type));
+    }
+
     /** Whether the site's copy check has caused this entry. */
     @JsonIgnore
     public boolean isCopyAlarm() {
-        return type == AuditEvent.PAUSED && by.equals(WORKER) && text.equals(Participation.COPY_ALARM.reason());
+        return pause().equals(Optional.of(Pause.COPY_ALARM));
     }
 
     public AuditEntry about(String runName, String runSha256) {

@@ -25,14 +25,16 @@ public enum AuditEvent {
     RESUMED,
     /** A person has looked into the site's alarms, which ends them. A pause goes on. */
     ACKNOWLEDGED,
-    /** The site's state in a run has changed. The text is the state as reported to the centre. */
+    /** The site's stage in a run has changed. The text is what the centre learns of it. */
     STATE,
-    /** The site has finished training its denoiser for a run, or trains none. The text gives the verdict and its reasons. */
+    /** The site has finished training its denoiser for a run, or trains none. The text gives the verdict, and the details any warning. */
     DENOISER,
     /** The site is about to share masks in a run for the first time. The text is the fingerprint of its data. */
     SHARING,
     /** The details count the masks and answers sent in a run so far. */
     SENT,
+    /** The generator has published the data set of a run that the site has joined, so a decline can no longer change it. */
+    PUBLISHED,
     /** The site is about to reply to the trainer. The text says what leaves, and the details give the round and the totals. */
     REPLIED,
     /** The site has stored the final model without a score, because it waits for its approved files. */

@@ -2,29 +2,21 @@ package org.asyndgan.discriminator.approval;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.StreamReadFeature;
-import com.fasterxml.jackson.core.async.ByteArrayFeeder;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.asyndgan.base.Sha256;
+import org.asyndgan.base.format.Json;
+import org.asyndgan.base.format.Migrations;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.async.ByteArrayFeeder;
 
 /** Converts between an {@link AuditEntry} and its line. */
 final class AuditJson {
-
-    private static final JsonMapper JSON = JsonMapper.builder()
-            // Otherwise a damaged line break would hide the next entry.
-            .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
-            .enable(DeserializationFeature.FAIL_ON_NUMBERS_FOR_ENUMS)
-            .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
-            .build();
 
     /** The events that forbid nothing. If the write of one is interrupted, nothing has relied on it. */
     private static final Set<AuditEvent> DISPENSABLE = EnumSet.of(
@@ -39,24 +31,39 @@ final class AuditJson {
             AuditEvent.DENOISER,
             AuditEvent.SHARING,
             AuditEvent.SENT,
+            AuditEvent.PUBLISHED,
             AuditEvent.REPLIED,
             AuditEvent.MODEL_STORED,
             AuditEvent.PURGED);
 
     private AuditJson() {}
 
-    static String line(AuditEntry entry) throws IOException {
-        return JSON.writeValueAsString(entry);
+    static String line(AuditEntry entry) {
+        return Json.MAPPER.writeValueAsString(entry);
     }
 
     /** Any other line than an entry becomes one of type {@link AuditEvent#INTERRUPTED} or {@link AuditEvent#UNREADABLE}. */
     static AuditEntry parse(byte[] line) {
         try {
-            AuditEntry entry = JSON.readValue(line, AuditEntry.class);
-            return entry != null && hasIntactRunFile(entry) ? entry : standIn(AuditEvent.UNREADABLE, line);
-        } catch (IOException _) {
+            AuditEntry entry = Json.MAPPER.readValue(line, AuditEntry.class);
+            return entry != null && hasIntactRunFile(entry) ? withValues(entry) : standIn(AuditEvent.UNREADABLE, line);
+        } catch (IllegalArgumentException _) {
+            return standIn(AuditEvent.UNREADABLE, line);
+        } catch (JacksonException _) {
             return standIn(isStartOfDispensableEntry(line) ? AuditEvent.INTERRUPTED : AuditEvent.UNREADABLE, line);
         }
+    }
+
+    /** Throws {@link IllegalArgumentException} if the entry's stage or pause is damaged. */
+    private static AuditEntry withValues(AuditEntry stored) {
+        AuditEntry entry = stored.details().isEmpty() && stored.by().equals(AuditEntry.WORKER)
+                ? stored.withDetails(Migrations.auditDetails(stored.type().name(), stored.text()))
+                : stored;
+        var _ = entry.pause();
+        if (entry.type() == AuditEvent.STATE) {
+            var _ = StageCodec.decode(entry.details());
+        }
+        return entry;
     }
 
     private static boolean hasIntactRunFile(AuditEntry entry) {
@@ -67,17 +74,17 @@ final class AuditJson {
     /** Whether the line is valid JSON as far as it goes, and ends inside a single entry of a dispensable type. */
     private static boolean isStartOfDispensableEntry(byte[] line) {
         List<String> types = new ArrayList<>();
-        try (JsonParser parser = JSON.createNonBlockingByteArrayParser()) {
-            ((ByteArrayFeeder) parser.getNonBlockingInputFeeder()).feedInput(line, 0, line.length);
+        try (JsonParser parser = Json.MAPPER.createNonBlockingByteArrayParser()) {
+            ((ByteArrayFeeder) parser.nonBlockingInputFeeder()).feedInput(line, 0, line.length);
             while (parser.nextToken() != JsonToken.NOT_AVAILABLE) {
-                if (parser.getParsingContext().inRoot()) {
+                if (parser.streamReadContext().inRoot()) {
                     return false;
                 }
                 if (parser.hasToken(JsonToken.VALUE_STRING) && "type".equals(parser.currentName())) {
-                    types.add(parser.getText());
+                    types.add(parser.getString());
                 }
             }
-        } catch (IOException _) {
+        } catch (JacksonException _) {
             return false;
         }
         return DISPENSABLE.stream().anyMatch(type -> types.equals(List.of(type.name())));

@@ -22,6 +22,7 @@ import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FileErrors;
 import org.asyndgan.base.format.StoredFormat;
+import org.asyndgan.discriminator.stage.Pause;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -38,9 +39,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class AuditLog {
 
-    private static final String PREFIX = "site-";
-    private static final String SUFFIX = ".audit.jsonl";
-
     /** The detail of a {@link AuditEvent#LOST} entry that lists the numbers of unreadable lines. */
     private static final String LINES = "numbers of the unreadable lines";
 
@@ -48,7 +46,7 @@ public final class AuditLog {
     private static final int MAX_RECENT_ENTRIES = 1000;
 
     private final Path file;
-    private final String site;
+    private final SiteLayout layout;
     private final Path reserve;
     private final AuditFile lines;
     private final SiteHistory history = new SiteHistory();
@@ -74,16 +72,11 @@ public final class AuditLog {
 
     /** Opens a log that writes its lines through {@code appender}, so that a simulation can make writes fail. */
     public AuditLog(Path state, String site, Appender appender) {
-        this.file = state.resolve(PREFIX + site + SUFFIX).toAbsolutePath();
-        this.site = site;
-        this.reserve = sibling(".audit.reserve");
+        this.layout = new SiteLayout(state, site);
+        this.file = layout.of(SiteLayout.Part.AUDIT_LOG);
+        this.reserve = layout.of(SiteLayout.Part.AUDIT_RESERVE);
         this.lines = new AuditFile(file, appender, this::read);
-        StoredFormat.requireStamp(formatStamp());
-    }
-
-    /** The file that states the format of the log, and of the site's other files beside it. */
-    public Path formatStamp() {
-        return sibling(".format");
+        StoredFormat.requireStamp(layout.of(SiteLayout.Part.FORMAT));
     }
 
     /**
@@ -112,8 +105,7 @@ public final class AuditLog {
     public static List<String> sitesIn(Path state) {
         try (Stream<Path> files = Files.list(state)) {
             return files.map(path -> path.getFileName().toString())
-                    .filter(name -> name.startsWith(PREFIX) && name.endsWith(SUFFIX))
-                    .map(name -> name.substring(PREFIX.length(), name.length() - SUFFIX.length()))
+                    .flatMap(name -> SiteLayout.siteOfLog(name).stream())
                     .sorted()
                     .toList();
         } catch (NoSuchFileException e) {
@@ -125,16 +117,15 @@ public final class AuditLog {
 
     /** The name of the site. */
     public String site() {
-        return site;
+        return layout.site();
+    }
+
+    public SiteLayout layout() {
+        return layout;
     }
 
     public Path file() {
         return file;
-    }
-
-    /** Returns the path of another of the site's files in the state folder, which differs from the log in its suffix. */
-    public Path sibling(String suffix) {
-        return file.resolveSibling(PREFIX + site + suffix);
     }
 
     /**
@@ -234,7 +225,7 @@ public final class AuditLog {
         return AuditEntry.of(
                         AuditEvent.LOST,
                         AuditEntry.WORKER,
-                        "the site's audit log has lost an entry (" + ErrorCode.AUDIT_LOG_UNUSABLE + ")")
+                        Pause.ENTRY_LOST.participation().reason())
                 .withDetails(unrecordedLines.isEmpty() ? Map.of() : Map.of(LINES, String.join(", ", unrecordedLines)));
     }
 

@@ -5,8 +5,8 @@ import java.util.List;
 /**
  * The information for deciding on a run, shown by both the site's page and {@code asyndgan runs}.
  *
- * @param sha256 the hash that an approval must quote. It covers the run file, the summary, and the site's settings and data
- * @param state the site's latest state in the run with its reason, {@code closed}, or advice on an undelivered decline
+ * @param sha256 the hash that an approval must quote. It covers the run file, the summary, and the site's settings and data, and
+ *     changes with each decline
  * @param decision the latest decision, with its author and time; empty if there is none
  * @param isApprovable whether the run is open, within the policy, fits the site and is not approved under the current
  *     terms
@@ -19,7 +19,6 @@ import java.util.List;
 public record RunReview(
         String run,
         String sha256,
-        String state,
         String decision,
         boolean isApprovable,
         boolean isDeclinable,

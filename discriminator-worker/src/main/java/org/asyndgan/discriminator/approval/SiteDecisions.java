@@ -22,11 +22,6 @@ public record SiteDecisions(AuditLog log) {
         return Sha256.hex(run.toJson().getBytes(UTF_8));
     }
 
-    /** The file that shows the two images of a run's latest copy alarm. It lies among the run's networks, and is purged with them. */
-    public Path copyAlarmPicture(String run) {
-        return log.file().resolveSibling(run).resolve("site-" + log.site()).resolve("copy-alarm.png");
-    }
-
     /**
      * Approves a run under the terms that a person has read.
      *
@@ -37,16 +32,16 @@ public record SiteDecisions(AuditLog log) {
     public void approve(String run, String sha256, String by) {
         requireNotMissed(run);
         AuditEntry seen = log.history().seen(run);
-        String expected = review(run).sha256();
-        if (!expected.equalsIgnoreCase(sha256)) {
+        String content = log.history().reviewedContent(run);
+        if (!review(run).sha256().equalsIgnoreCase(sha256)) {
             throw new CodedException(
                     ErrorCode.RUN_NOT_APPROVABLE,
                     "The review of run " + run + " does not have the SHA-256 " + sha256
-                            + "; the run or the site's settings or data may have changed. Read it again with"
+                            + "; someone may have declined it, or the run or the site's settings or data may have changed. Read it again with"
                             + " `asyndgan runs show " + run + "`, and pass the hash after \"To approve\".");
         }
         requireJoinable(run);
-        log.append(AuditEntry.of(AuditEvent.APPROVED, by, expected)
+        log.append(AuditEntry.of(AuditEvent.APPROVED, by, content)
                 .about(run, seen.sha256())
                 .withDetails(seen.details()));
     }
@@ -103,7 +98,7 @@ public record SiteDecisions(AuditLog log) {
 
     private String advice(AuditEntry alarm) {
         if (alarm.isCopyAlarm()) {
-            Path picture = copyAlarmPicture(alarm.run());
+            Path picture = log.layout().copyAlarmPicture(alarm.run());
             return "At " + alarm.at() + ", a synthetic image of run " + alarm.run() + " was very close to a real one ("
                     + ErrorCode.COPY_ALARM + "). "
                     + (Files.exists(picture) ? "Compare the two in " + picture + ", and ask" : "Ask")
@@ -156,11 +151,11 @@ public record SiteDecisions(AuditLog log) {
 
     /** The runs that have finished without the site. */
     public MissedRuns missedRuns() {
-        return new MissedRuns(log.sibling(".missed"));
+        return new MissedRuns(log.layout().of(SiteLayout.Part.MISSED_RUNS));
     }
 
     /** The example masks of the open runs. */
     public MaskExamples examples() {
-        return new MaskExamples(log.sibling(".examples"));
+        return new MaskExamples(log.layout().of(SiteLayout.Part.EXAMPLE_MASKS));
     }
 }

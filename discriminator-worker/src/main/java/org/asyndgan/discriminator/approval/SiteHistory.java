@@ -3,7 +3,6 @@ package org.asyndgan.discriminator.approval;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -18,7 +17,9 @@ import java.util.TreeSet;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.Sha256;
-import org.asyndgan.protocol.Participation;
+import org.asyndgan.discriminator.stage.Commitment;
+import org.asyndgan.discriminator.stage.Facts;
+import org.asyndgan.discriminator.stage.SiteStage;
 import org.asyndgan.protocol.ParticipationState;
 import org.asyndgan.protocol.RunSettings;
 
@@ -45,7 +46,7 @@ public final class SiteHistory {
     private final Map<String, String> sharedData = new HashMap<>();
     private final Map<String, Map<String, String>> sent = new HashMap<>();
     private final Map<String, Map<String, String>> replied = new HashMap<>();
-    private final Map<String, String> denoisers = new HashMap<>();
+    private final Map<String, AuditEntry> denoisers = new HashMap<>();
 
     /** The two latest distinct reviews that were approved, latest first. */
     private final List<AuditEntry> approvedReviews = new ArrayList<>();
@@ -69,14 +70,16 @@ public final class SiteHistory {
             case APPROVED, AUTO_APPROVED ->
                 openRun(entry.run(), entry.sha256()).ifPresent(run -> applyApproval(run, entry));
             case DECLINED -> applyDecline(entry);
-            case STATE -> openRun(entry.run(), entry.sha256()).ifPresent(run -> run.applyState(entry.text()));
-            case WITHDRAWN -> openRun(entry.run(), entry.sha256()).ifPresent(run -> run.withdraw(entry.text()));
+            case STATE ->
+                openRun(entry.run(), entry.sha256()).ifPresent(run -> run.enter(StageCodec.decode(entry.details())));
+            case WITHDRAWN -> openRun(entry.run(), entry.sha256()).ifPresent(Run::withdraw);
             case CLOSED -> openRun(entry.run(), entry.sha256()).ifPresent(Run::close);
             case SHARING -> {
                 sharedData.putIfAbsent(entry.sha256(), entry.text());
                 openRun(entry.run(), entry.sha256()).ifPresent(run -> run.isInUse = true);
             }
-            case DENOISER -> denoisers.put(entry.sha256(), entry.text());
+            case DENOISER -> denoisers.put(entry.sha256(), entry);
+            case PUBLISHED -> openRun(entry.run(), entry.sha256()).ifPresent(run -> run.isPublished = true);
             case SENT -> sent.put(entry.sha256(), entry.details());
             case REPLIED -> replied.put(entry.sha256(), entry.details());
             case MODEL_STORED ->
@@ -121,7 +124,8 @@ public final class SiteHistory {
         if (isNew) {
             newRuns.add(seen);
             run.isOpen = true;
-            run.participation = Optional.empty();
+            run.stage = Optional.empty();
+            run.isPublished = false;
             run.hasRounds = Optional.empty();
             run.modelStored = Optional.empty();
             run.approval = Optional.empty();
@@ -131,7 +135,7 @@ public final class SiteHistory {
     private void applyApproval(Run run, AuditEntry approval) {
         if (approval.type() == AuditEvent.APPROVED) {
             // The worker may have appended another review between the command's check and its entry.
-            if (!approval.text().equals(run.reviewHash())) {
+            if (!approval.text().equals(run.reviewedContent())) {
                 return;
             }
             resumptions += isDeclined(approval.run(), approval.sha256()) ? 1 : 0;
@@ -166,6 +170,7 @@ public final class SiteHistory {
         Run run = runs.get(decline.run());
         if (run != null) {
             run.decline = Decline.IN_FORCE;
+            run.vetoes++;
             run.approval = Optional.empty();
             run.decision = describe(decline);
         }
@@ -257,9 +262,49 @@ public final class SiteHistory {
         return runs.containsKey(name) ? runs.get(name).undeliveredDecline() : Optional.empty();
     }
 
-    /** The latest recorded state in a run; empty if there is none. */
-    public synchronized String state(String name) {
-        return runs.containsKey(name) ? runs.get(name).state() : "";
+    /** The stage that the worker has last recorded in a run. */
+    public synchronized Optional<SiteStage> stage(String name) {
+        return Optional.ofNullable(runs.get(name)).flatMap(run -> run.stage);
+    }
+
+    /**
+     * What this log contributes to the next stage in a run.
+     *
+     * @param terms those that the approval must cover
+     * @param countsAutomatic whether the site's policy lets an automatic approval count
+     */
+    public synchronized Facts.Recorded facts(
+            String name, String sha256, Map<String, String> terms, boolean countsAutomatic) {
+        return new Facts.Recorded(
+                isOpen(name, sha256),
+                isDeclined(name, sha256),
+                pause().flatMap(AuditEntry::pause),
+                approval(name, sha256, terms)
+                        .filter(entry -> countsAutomatic || entry.type() == AuditEvent.APPROVED)
+                        .isPresent(),
+                commitment(sha256),
+                isInRounds(name));
+    }
+
+    public synchronized Commitment commitment(String sha256) {
+        return sharedData.containsKey(sha256)
+                ? Commitment.JOINED
+                : approvedTerms.containsKey(sha256) ? Commitment.APPROVED : Commitment.NONE;
+    }
+
+    /** Whether the site has learnt that the data set of a run that it has joined is published. */
+    public synchronized boolean isPublished(String name) {
+        return runs.containsKey(name) && runs.get(name).isPublished;
+    }
+
+    /** Whether the generator has finished a run, and its rounds are not over at this site. */
+    public synchronized boolean isInRounds(String name) {
+        return isPublished(name) && takesPartInRounds(name);
+    }
+
+    /** The hash of what a run's latest review shows, which is the text of a person's approval. */
+    synchronized String reviewedContent(String name) {
+        return runs.get(name).reviewedContent();
     }
 
     /** The fingerprint of the data with which the site first joined a run; empty if it never has. */
@@ -279,7 +324,7 @@ public final class SiteHistory {
         return hasJoined(name)
                 && run.isOpen
                 && !isDeclined(name, run.seen.sha256())
-                && !run.isIn(ParticipationState.FAILED)
+                && !run.state().isTerminal()
                 && run.hasRounds();
     }
 
@@ -294,7 +339,7 @@ public final class SiteHistory {
         return run != null
                 && run.isOpen
                 && !isDeclined(name, run.seen.sha256())
-                && run.participation.map(latest -> latest.state().mayTakePart()).orElse(true);
+                && run.state().mayTakePart();
     }
 
     /** The time of a run's {@link AuditEvent#MODEL_STORED} entry, if it has one. */
@@ -304,9 +349,9 @@ public final class SiteHistory {
                 .map(entry -> Instant.parse(entry.at()));
     }
 
-    /** The text of the latest {@link AuditEvent#DENOISER} entry of a run file; empty if there is none. */
-    public synchronized String denoiser(String sha256) {
-        return denoisers.getOrDefault(sha256, "");
+    /** The latest {@link AuditEvent#DENOISER} entry of a run file. */
+    public synchronized Optional<AuditEntry> denoiser(String sha256) {
+        return Optional.ofNullable(denoisers.get(sha256));
     }
 
     /** The details of the latest {@link AuditEvent#SENT} entry of a run file. */
@@ -338,10 +383,13 @@ public final class SiteHistory {
         return runs.get(name).seen;
     }
 
+    /** The names of all runs that the site has reviewed, latest first. */
+    public synchronized List<String> names() {
+        return List.copyOf(runs.keySet()).reversed();
+    }
+
     synchronized List<RunReview> reviews() {
-        List<String> names = new ArrayList<>(runs.keySet());
-        Collections.reverse(names);
-        return names.stream().map(this::review).toList();
+        return names().stream().map(this::review).toList();
     }
 
     synchronized RunReview review(String name) {
@@ -356,7 +404,6 @@ public final class SiteHistory {
         return new RunReview(
                 name,
                 run.reviewHash(),
-                run.undeliveredDecline().map(advice -> "declined. " + advice).orElse(run.state()),
                 run.decision,
                 isJoinable && !isApproved,
                 !isDeclined(name, seen.sha256()),
@@ -413,6 +460,11 @@ public final class SiteHistory {
     private static final class Run {
         AuditEntry seen;
         long reviews;
+
+        /** The declines so far, and the lost entries that may have been one. */
+        long vetoes;
+
+        boolean isPublished;
         boolean isOpen;
         Decline decline = Decline.NONE;
         boolean isInUse;
@@ -423,11 +475,12 @@ public final class SiteHistory {
         Optional<AuditEntry> approval = Optional.empty();
         Optional<AuditEntry> modelStored = Optional.empty();
         Optional<Boolean> hasRounds = Optional.empty();
-        Optional<Participation> participation = Optional.empty();
+        Optional<SiteStage> stage = Optional.empty();
         String decision = "";
 
         void distrust() {
             mayBeDeclined = true;
+            vetoes++;
             if (approval.isPresent()) {
                 approval = Optional.empty();
                 decision += ", which ended when the audit log lost an entry";
@@ -454,13 +507,26 @@ public final class SiteHistory {
             isOpen = false;
         }
 
-        /** The state as it is shown to the site's staff. */
-        String state() {
-            return isOpen ? participation.map(Participation::toString).orElse("seen") : "closed";
+        ParticipationState state() {
+            return stage.orElse(SiteStage.INITIAL).participation().state();
         }
 
-        boolean isIn(ParticipationState wanted) {
-            return participation.filter(latest -> latest.is(wanted)).isPresent();
+        void enter(SiteStage next) {
+            stage = Optional.of(next);
+            if (decline == Decline.ONLY_ON_BROKERS && state() != ParticipationState.DECLINED) {
+                decline = Decline.NONE;
+            }
+            if (state() == ParticipationState.JOINED) {
+                isInUse = true;
+            }
+        }
+
+        void withdraw() {
+            stage = Optional.of(new SiteStage.Declined());
+            isInUse = false;
+            if (decline == Decline.NONE) {
+                decline = Decline.ONLY_ON_BROKERS;
+            }
         }
 
         /** If the centre still uses the site, its decline was never published. */
@@ -470,30 +536,12 @@ public final class SiteHistory {
             }
         }
 
-        void applyState(String next) {
-            participation = Participation.parse(next);
-            if (decline == Decline.ONLY_ON_BROKERS && !isIn(ParticipationState.DECLINED)) {
-                decline = Decline.NONE;
-            }
-            if (participation.equals(Optional.of(Participation.JOINED))) {
-                isInUse = true;
-            }
-        }
-
-        void withdraw(String published) {
-            participation = Participation.parse(published);
-            isInUse = false;
-            if (decline == Decline.NONE) {
-                decline = Decline.ONLY_ON_BROKERS;
-            }
-        }
-
         Optional<String> undeliveredDecline() {
             if (decline != Decline.IN_FORCE || !isInUse) {
                 return Optional.empty();
             }
-            if (!isOpen) {
-                return Optional.of("The centre was not told before the run closed, so its data set may include the"
+            if (!isOpen || isPublished) {
+                return Optional.of("The centre was not told before the run finished, so its data set may include the"
                         + " site. Contact the centre.");
             }
             return Optional.of("The centre has not been told yet, so the site is still in the data set. Keep the site's"
@@ -501,9 +549,16 @@ public final class SiteHistory {
         }
 
         /** Includes the number of reviews, so that a hash cannot be used again for a reopened run. */
-        String reviewHash() {
+        String reviewedContent() {
             String content = reviews + "\n" + seen.sha256() + "\n" + seen.details() + "\n" + seen.text();
             return Sha256.hex(content.getBytes(StandardCharsets.UTF_8));
+        }
+
+        /** What a person must quote to approve. It changes with a decline, so that nobody undoes one without having seen it. */
+        String reviewHash() {
+            return vetoes == 0
+                    ? reviewedContent()
+                    : Sha256.hex((vetoes + "\n" + reviewedContent()).getBytes(StandardCharsets.UTF_8));
         }
     }
 }

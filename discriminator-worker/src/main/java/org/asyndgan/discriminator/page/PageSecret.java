@@ -17,6 +17,7 @@ import java.util.Optional;
 import org.asyndgan.base.FileErrors;
 import org.asyndgan.base.PrivateFiles;
 import org.asyndgan.discriminator.approval.SiteDecisions;
+import org.asyndgan.discriminator.approval.SiteLayout;
 import org.asyndgan.runtime.setting.HttpProperties;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,7 +37,7 @@ final class PageSecret {
     private final HttpProperties http;
 
     PageSecret(SiteDecisions decisions, HttpProperties http) {
-        this.file = decisions.log().sibling(".page-secret");
+        this.file = decisions.log().layout().of(SiteLayout.Part.PAGE_SECRET);
         this.http = http;
     }
 

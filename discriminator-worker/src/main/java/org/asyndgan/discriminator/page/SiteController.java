@@ -27,15 +27,17 @@ import java.util.TreeMap;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.discriminator.approval.AuditEntry;
 import org.asyndgan.discriminator.approval.AuditEvent;
-import org.asyndgan.discriminator.approval.RunReview;
 import org.asyndgan.discriminator.approval.SiteDecisions;
+import org.asyndgan.discriminator.status.RunOverview;
+import org.asyndgan.discriminator.status.SiteStatus;
+import org.asyndgan.runtime.telemetry.ConnectionHealth;
 import org.asyndgan.runtime.telemetry.WorkerHealth;
 
 /** Serves a site's page and its JSON API. The browser caches no data. */
 @Requires(env = "site")
 @Controller("/")
 @ExecuteOn(TaskExecutors.BLOCKING)
-record SiteController(SiteView view, SiteDecisions decisions, WorkerHealth health) {
+record SiteController(SiteView view, SiteDecisions decisions, WorkerHealth health, ConnectionHealth connections) {
 
     @Get
     HttpResponse<byte[]> page() {
@@ -49,8 +51,20 @@ record SiteController(SiteView view, SiteDecisions decisions, WorkerHealth healt
 
     /** Returns the site's status, without chart series and images. */
     @Get("/api/site")
-    SiteStatus site() {
-        return new SiteStatus(view.summary(Instant.now()), decisions.pause().orElse(null), health.waitingFor());
+    PageStatus site() {
+        Instant now = Instant.now();
+        var status = new SiteStatus(decisions.log());
+        List<RunOverview> runs = status.runs();
+        return new PageStatus(
+                status.label(runs),
+                SiteStatus.current(runs).map(RunOverview::run).orElse(""),
+                runs.stream()
+                        .map(run -> RunCard.of(run, decisions.review(run.run()), now))
+                        .toList(),
+                view.summary(now),
+                decisions.pause().orElse(null),
+                health.waitingFor(),
+                connections.problems());
     }
 
     @Get("/api/series")
@@ -72,7 +86,7 @@ record SiteController(SiteView view, SiteDecisions decisions, WorkerHealth healt
         return view.reconstruction(rank).flatMap(slice -> view.real().flatMap(real -> real.png(slice, kind)));
     }
 
-    /** Returns the runs that the site has seen and the latest entries of its audit log, omitting superseded counts. */
+    /** Returns the site's alarms and the latest entries of its audit log, omitting superseded counts. */
     @Get("/api/audit")
     Audit audit() {
         List<AuditEntry> entries = new ArrayList<>(decisions.log().entries());
@@ -83,7 +97,6 @@ record SiteController(SiteView view, SiteDecisions decisions, WorkerHealth healt
                 decisions.alarmAdvice(),
                 latestAlarm(),
                 decisions.log().file().toString(),
-                decisions.reviews(),
                 view.refusals(),
                 copyAlarms(),
                 entries.stream()
@@ -141,7 +154,7 @@ record SiteController(SiteView view, SiteDecisions decisions, WorkerHealth healt
     @Produces(MediaType.IMAGE_PNG)
     Optional<byte[]> copyAlarm(@PathVariable String run) throws IOException {
         return copyAlarms().containsKey(run)
-                ? Optional.of(Files.readAllBytes(decisions.copyAlarmPicture(run)))
+                ? Optional.of(Files.readAllBytes(decisions.log().layout().copyAlarmPicture(run)))
                 : Optional.empty();
     }
 
@@ -149,7 +162,7 @@ record SiteController(SiteView view, SiteDecisions decisions, WorkerHealth healt
     private Map<String, Long> copyAlarms() {
         Map<String, Long> times = new TreeMap<>();
         for (AuditEntry seen : decisions.log().history().openRuns()) {
-            File picture = decisions.copyAlarmPicture(seen.run()).toFile();
+            File picture = decisions.log().layout().copyAlarmPicture(seen.run()).toFile();
             if (picture.exists()) {
                 times.put(seen.run(), picture.lastModified());
             }
@@ -193,7 +206,6 @@ record SiteController(SiteView view, SiteDecisions decisions, WorkerHealth healt
             List<String> alarms,
             String latestAlarm,
             String file,
-            List<RunReview> runs,
             Map<String, String> refusals,
             Map<String, Long> copyAlarms,
             List<AuditEntry> entries) {}
@@ -201,8 +213,17 @@ record SiteController(SiteView view, SiteDecisions decisions, WorkerHealth healt
     /**
      * The status that the page polls.
      *
+     * @param current the name of the run that matters most; empty if there is none
      * @param pause the entry that has paused the site; null if it is not paused
      * @param waitingFor what the worker is waiting for
+     * @param disconnections why the brokers or the registry cannot be reached
      */
-    record SiteStatus(SiteView.Summary site, AuditEntry pause, String waitingFor) {}
+    record PageStatus(
+            String state,
+            String current,
+            List<RunCard> runs,
+            SiteView.Summary site,
+            AuditEntry pause,
+            String waitingFor,
+            List<String> disconnections) {}
 }

@@ -17,7 +17,7 @@ import org.asyndgan.runtime.page.ClassColours;
 import org.asyndgan.runtime.page.Drawing;
 
 /**
- * The state of the current run for a site's page, in bounded memory.
+ * The pictures and charts of the current run for a site's page, in bounded memory. Its state and totals are in the records instead.
  *
  * <p>Thread-safe. Readers hold the lock only to copy a few numbers; rendering and network I/O happen outside it.
  */
@@ -57,7 +57,6 @@ public final class SiteView {
             shown = new Shown();
         }
         refusals.remove(run.name());
-        shown.state = "connecting";
         shown.real = Optional.of(new RealImages(masks, run));
         shown.facts = new Facts(
                 run.name(),
@@ -74,40 +73,16 @@ public final class SiteView {
                 run.values());
     }
 
-    /** Sets the state: taking part, finished or waiting for a run. */
-    public synchronized void state(String state) {
-        shown.state = state;
-    }
-
     /** Records an answer, with the discriminator's step count after the batch and one value per chart series. */
     public synchronized void answered(SyntheticBatch batch, long number, Map<String, Double> values, Instant at) {
-        shown.batches++;
-        shown.images += batch.size();
         shown.gallery.offer(batch, number, at);
         values.forEach(
                 (name, value) -> shown.series.put(name, batch.generatedBy().step(), at.toEpochMilli(), value));
     }
 
-    /** Records the progress or the verdict of the denoiser's training. */
+    /** Keeps the denoiser's closest reconstructions, which the page can request by rank. */
     public synchronized void denoiser(DenoiserTraining training) {
         shown.closest = training.result().map(TrainedDenoiser::closest).orElse(List.of());
-        shown.denoiser = new DenoiserStatus(
-                training.steps(),
-                training.maxSteps(),
-                training.isChecking(),
-                training.isDone() ? training.description() : null,
-                shown.closest.stream().map(Reconstruction::correlation).toList());
-    }
-
-    /** Counts an answer to a draft batch. Its images are mostly noise, so the gallery omits them. */
-    public synchronized void denoised(SyntheticBatch batch) {
-        shown.batches++;
-        shown.draftBatches++;
-        shown.images += batch.size();
-    }
-
-    public synchronized void rounds(Rounds rounds) {
-        shown.rounds = rounds;
     }
 
     public synchronized void refused() {
@@ -128,18 +103,13 @@ public final class SiteView {
         return new Summary(
                 shown.facts,
                 now.toEpochMilli(),
-                shown.state,
                 shown.problem,
-                shown.batches,
-                shown.draftBatches,
-                shown.images,
                 shown.refused,
                 shown.real.isPresent() ? shown.gallery.pinLatest().orElse(null) : null,
                 shown.snapshotAt,
-                shown.real.isPresent() ? shown.denoiser : null,
+                shown.closest.stream().map(Reconstruction::correlation).toList(),
                 shown.real.isPresent() ? shown.gallery.entries() : List.of(),
-                shown.series.names(),
-                shown.rounds);
+                shown.series.names());
     }
 
     synchronized Series.Table series() {
@@ -163,15 +133,9 @@ public final class SiteView {
         final Gallery gallery = new Gallery();
         Optional<RealImages> real = Optional.empty();
         List<Reconstruction> closest = List.of();
-        Rounds rounds = new Rounds(List.of(), 0, 0);
         Facts facts;
-        DenoiserStatus denoiser;
         Long snapshotAt;
-        String state = "waiting for a run";
         String problem = "";
-        long batches;
-        long draftBatches;
-        long images;
         long refused;
     }
 
@@ -194,35 +158,13 @@ public final class SiteView {
     record Summary(
             Facts facts,
             long now,
-            String state,
             String problem,
-            long batches,
-            long draftBatches,
-            long images,
             long refused,
             Judged judged,
             Long snapshotAt,
-            DenoiserStatus denoiser,
+            List<Double> correlations,
             List<Judged> gallery,
-            List<String> seriesNames,
-            Rounds rounds) {}
-
-    /**
-     * The state of the rounds of the U-Net.
-     *
-     * @param lines their progress or result
-     * @param scores the number of replies with scores that the site has sent
-     * @param updates the number of those with weights
-     */
-    public record Rounds(List<String> lines, int scores, int updates) {}
-
-    /**
-     * The state of the denoiser's training.
-     *
-     * @param verdict null until the training is done
-     * @param correlations those of the closest reconstructions, which the page can request by rank
-     */
-    record DenoiserStatus(long steps, long maxSteps, boolean isChecking, String verdict, List<Double> correlations) {}
+            List<String> seriesNames) {}
 
     /**
      * The rows of a batch that the page can request.

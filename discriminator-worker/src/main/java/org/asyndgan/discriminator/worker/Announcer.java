@@ -1,20 +1,17 @@
 package org.asyndgan.discriminator.worker;
 
-import static org.asyndgan.protocol.ParticipationState.AWAITING_APPROVAL;
 import static org.asyndgan.protocol.ParticipationState.DECLINED;
-import static org.asyndgan.protocol.ParticipationState.JOINED;
 import static org.asyndgan.protocol.ParticipationState.LEFT;
 import static org.asyndgan.protocol.ParticipationState.PAUSED;
-import static org.asyndgan.protocol.ParticipationState.TRAINING;
 
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import org.asyndgan.discriminator.approval.AuditEntry;
-import org.asyndgan.discriminator.approval.AuditEvent;
 import org.asyndgan.discriminator.approval.AuditLog;
 import org.asyndgan.discriminator.approval.SiteDecisions;
 import org.asyndgan.discriminator.approval.SiteHistory;
+import org.asyndgan.discriminator.stage.SiteStage;
 import org.asyndgan.discriminator.worker.Review.Refusal;
 import org.asyndgan.protocol.CopyCheckStatus;
 import org.asyndgan.protocol.Participation;
@@ -27,6 +24,8 @@ import org.slf4j.LoggerFactory;
 
 /** Tells the centre, the audit log and the health endpoint about the site's state in each run. Not thread-safe. */
 final class Announcer {
+
+    static final Participation DECLINED_BY_PERSON = new SiteStage.Declined().participation();
 
     /** Maximum number of other runs to which a worker with a named run replies. */
     private static final int MAX_OTHER_RUNS = 100;
@@ -46,15 +45,17 @@ final class Announcer {
         this.health = health;
     }
 
+    /** Records a run's stage, and publishes it if it is new. */
+    void announce(OpenRun run) {
+        announce(run, run.stage().participation());
+    }
+
+    /** The same, with a state that adds progress to the stage's. The audit log gets no entry for that. */
     void announce(OpenRun run, Participation state) {
         var next = new Announcement(state, log.history().hasCopyAlarm());
-        if (!run.announced().equals(Optional.of(next))) {
-            // The audit log gets one entry for the training, without its progress.
-            boolean isProgress = state.is(TRAINING) && !state.equals(RunFacts.QUEUED);
-            recordState(run, isProgress ? new Participation(TRAINING, "") : state);
-            if (publish(run.settings(), next, false)) {
-                run.markAnnounced(next);
-            }
+        record(run);
+        if (!run.announced().equals(Optional.of(next)) && publish(run.settings(), next, false)) {
+            run.markAnnounced(next);
         }
     }
 
@@ -63,7 +64,7 @@ final class Announcer {
         SiteHistory history = log.history();
         boolean isDeclined = history.isDeclined(run.name(), SiteDecisions.sha256(run));
         Participation state = isDeclined
-                ? RunFacts.DECLINED_BY_PERSON
+                ? DECLINED_BY_PERSON
                 : new Participation(LEFT, "the site's worker was started for another run");
         if (!state.equals(otherRuns.get(run.name())) && (isDeclined || otherRuns.size() < MAX_OTHER_RUNS)) {
             if (publish(run, new Announcement(state, history.hasCopyAlarm()), !isDeclined)) {
@@ -78,20 +79,29 @@ final class Announcer {
                 || log.history().sharedData(SiteDecisions.sha256(run)).isEmpty();
     }
 
-    void recordState(OpenRun run, Participation state) {
+    /** Writes a run's stage to the audit log, the worker's log and its health, unless they have it. */
+    void record(OpenRun run) {
         String name = run.settings().name();
-        if (!log.history().state(name).equals(state.toString())) {
-            log.tryAppend(AuditEntry.ofWorker(run.settings(), AuditEvent.STATE, state.toString()));
+        SiteStage stage = run.stage();
+        if (!log.history().stage(name).equals(Optional.of(stage))) {
+            log.tryAppend(AuditEntry.of(run.settings(), stage));
         }
-        String text = state.toString();
-        if (run.review() instanceof Refusal refusal && !refusal.message().equals(state.reason())) {
-            text += "; " + refusal.message();
-        } else if (state.is(AWAITING_APPROVAL)) {
-            text += "; decide with `asyndgan runs show " + name + "` or on the site's page";
+        if (!run.markLogged()) {
+            return;
         }
-        boolean needsAttention = state.is(LEFT) ? run.isTemporarilyRefused() : !state.is(JOINED) && !state.is(TRAINING);
-        (needsAttention ? LOG.atWarn() : LOG.atInfo()).log("Participation run={} state=\"{}\"", name, text);
-        health.problem("run " + name, needsAttention ? "run " + name + ": " + text : "");
+        Participation state = stage.participation();
+        String advice = run.review()
+                .refusal()
+                .map(Refusal::message)
+                .filter(message -> !message.equals(state.reason()))
+                .orElse(
+                        stage.equals(new SiteStage.Awaiting())
+                                ? "decide with `asyndgan runs show " + name + "` or on the site's page"
+                                : "");
+        String text = state + (advice.isEmpty() ? "" : "; " + advice);
+        boolean isProblem = stage.needsPerson() || state.is(DECLINED) || state.is(PAUSED);
+        (isProblem ? LOG.atWarn() : LOG.atInfo()).log("Participation run={} state=\"{}\"", name, text);
+        health.problem("run " + name, isProblem ? "run " + name + ": " + text : "");
     }
 
     /** The site's topics of manifests. */
@@ -116,7 +126,7 @@ final class Announcer {
          * for a withdrawal, and a worker that has lost its state folder does not know that it has joined.
          */
         Announcement ofMember() {
-            return participation.is(DECLINED) && !participation.equals(RunFacts.DECLINED_BY_PERSON)
+            return participation.is(DECLINED) && !participation.equals(DECLINED_BY_PERSON)
                     ? new Announcement(new Participation(PAUSED, participation.reason()), hasCopyAlarm)
                     : this;
         }

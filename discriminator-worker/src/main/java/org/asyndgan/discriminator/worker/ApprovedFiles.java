@@ -19,6 +19,7 @@ import org.asyndgan.base.Sha256;
 import org.asyndgan.discriminator.approval.AuditEntry;
 import org.asyndgan.discriminator.approval.AuditLog;
 import org.asyndgan.discriminator.approval.SiteDecisions;
+import org.asyndgan.discriminator.approval.SiteLayout;
 import org.asyndgan.imaging.dataset.FileList;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.protocol.RunSettings;
@@ -53,7 +54,7 @@ final class ApprovedFiles {
     }
 
     static Path folder(AuditLog log) {
-        return log.sibling(".files");
+        return log.layout().of(SiteLayout.Part.FILE_LISTS);
     }
 
     /** The name of the file that holds the list of these terms. */

@@ -3,6 +3,7 @@ package org.asyndgan.discriminator.worker;
 import java.nio.file.Path;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.FolderTree;
+import org.asyndgan.discriminator.approval.SiteLayout;
 import org.asyndgan.imaging.dataset.CaseCache;
 import org.asyndgan.runtime.Worker;
 import org.asyndgan.runtime.setting.Settings;
@@ -42,11 +43,11 @@ public final class DiscriminatorWorker {
 
     /** Returns one of a site's image caches in a state folder. The purpose is {@code run-R} for the worker of local run R, and {@code command-R} for its command. */
     public static CaseCache cache(Path state, String site, String purpose) {
-        return new CaseCache(ImageCaches.folder(state).resolve(site + "." + purpose));
+        return new CaseCache(SiteLayout.imageCaches(state).resolve(site + "." + purpose));
     }
 
     /** Deletes the real images of all caches in a state folder, as far as possible. */
     public static void discardCaches(Path state) {
-        FolderTree.discard(ImageCaches.folder(state));
+        FolderTree.discard(SiteLayout.imageCaches(state));
     }
 }

@@ -9,13 +9,13 @@ import java.util.Map;
 import java.util.Optional;
 import org.asyndgan.discriminator.algorithm.round.SiteModels;
 import org.asyndgan.discriminator.approval.SiteDecisions;
+import org.asyndgan.discriminator.approval.SiteLayout;
 import org.asyndgan.kafka.TransportException;
 import org.asyndgan.kafka.link.LatestNetwork;
 import org.asyndgan.kafka.log.LinkSettings;
 import org.asyndgan.protocol.RoundNetwork;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SiteId;
-import org.asyndgan.unet.ModelFiles;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,15 +27,15 @@ final class FinalModelFetcher {
 
     private final LinkSettings link;
     private final SiteId site;
-    private final Path state;
+    private final SiteLayout layout;
     private final InstantSource clock;
     private final Map<RunSettings, LatestNetwork> networks = new HashMap<>();
     private final Map<RunSettings, Instant> dueAt = new HashMap<>();
 
-    FinalModelFetcher(LinkSettings link, SiteId site, Path state, InstantSource clock) {
+    FinalModelFetcher(LinkSettings link, SiteId site, SiteLayout layout, InstantSource clock) {
         this.link = link;
         this.site = site;
-        this.state = state;
+        this.layout = layout;
         this.clock = clock;
     }
 
@@ -65,8 +65,7 @@ final class FinalModelFetcher {
     }
 
     private void store(RunSettings run, RoundNetwork network) {
-        Path folder = ModelFiles.ofSite(state, run.name(), site.slug());
-        SiteModels.keepUnscored(run, SiteDecisions.sha256(run), folder, network, ModelSummary::linesOf)
-                .forEach(line -> LOG.info("{}", line));
+        Path folder = layout.of(run.name(), SiteLayout.RunPart.MODELS);
+        SiteModels.keepUnscored(run, SiteDecisions.sha256(run), folder, network).forEach(line -> LOG.info("{}", line));
     }
 }

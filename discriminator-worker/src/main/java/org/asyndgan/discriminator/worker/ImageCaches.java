@@ -11,6 +11,7 @@ import org.asyndgan.base.LockFile;
 import org.asyndgan.discriminator.approval.AuditEntry;
 import org.asyndgan.discriminator.approval.AuditLog;
 import org.asyndgan.discriminator.approval.SiteHistory;
+import org.asyndgan.discriminator.approval.SiteLayout;
 import org.asyndgan.imaging.dataset.CaseCache;
 import org.slf4j.LoggerFactory;
 
@@ -19,23 +20,18 @@ public record ImageCaches(AuditLog log) {
 
     private static final String OF_RUN = ".run-";
 
-    /** The folder of the caches of all sites. */
-    static Path folder(Path state) {
-        return state.resolve("image-cache");
-    }
-
     /** The cache of a worker that serves all runs, or only one. Such workers may run at the same time. */
     CaseCache ofWorker(Optional<String> onlyRun) {
         return new CaseCache(path(onlyRun));
     }
 
     private Path path(Optional<String> onlyRun) {
-        return folder(log.file().getParent())
+        return SiteLayout.imageCaches(log.layout().state())
                 .resolve(log.site() + onlyRun.map(OF_RUN::concat).orElse(""));
     }
 
     List<Path> all() throws IOException {
-        Path folder = folder(log.file().getParent());
+        Path folder = SiteLayout.imageCaches(log.layout().state());
         if (Files.notExists(folder)) {
             return List.of();
         }
@@ -54,8 +50,9 @@ public record ImageCaches(AuditLog log) {
      */
     public void discardUnused(Optional<String> starting) {
         try {
-            Optional<LockFile> lock =
-                    all().isEmpty() ? Optional.empty() : LockFile.tryExclusive(SitePurge.lockPath(log));
+            Optional<LockFile> lock = all().isEmpty()
+                    ? Optional.empty()
+                    : LockFile.tryExclusive(log.layout().of(SiteLayout.Part.LOCK));
             if (lock.isPresent()) {
                 try (var _ = lock.get()) {
                     all().stream()

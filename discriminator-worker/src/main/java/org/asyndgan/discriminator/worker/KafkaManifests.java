@@ -23,7 +23,7 @@ record KafkaManifests(LinkSettings link, SiteId site, String session, SiteDecisi
         try (SiteLink topics = new SiteLink(link, run, site)) {
             return topics.latestManifest()
                     .map(SiteManifest::participation)
-                    .equals(Optional.of(RunFacts.DECLINED_BY_PERSON));
+                    .equals(Optional.of(Announcer.DECLINED_BY_PERSON));
         } catch (TransportException e) {
             if (e.isRetriable()) {
                 throw e;

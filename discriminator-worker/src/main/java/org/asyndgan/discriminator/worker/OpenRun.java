@@ -3,15 +3,12 @@ package org.asyndgan.discriminator.worker;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
-import org.asyndgan.discriminator.approval.AuditEntry;
-import org.asyndgan.discriminator.approval.AuditEvent;
 import org.asyndgan.discriminator.approval.SiteDecisions;
 import org.asyndgan.discriminator.approval.SiteHistory;
-import org.asyndgan.discriminator.worker.Announcer.Announcement;
-import org.asyndgan.discriminator.worker.PolicyProperties.Approval;
-import org.asyndgan.discriminator.worker.Review.Refusal;
-import org.asyndgan.discriminator.worker.RunFacts.Consent;
-import org.asyndgan.protocol.Participation;
+import org.asyndgan.discriminator.stage.Commitment;
+import org.asyndgan.discriminator.stage.Facts;
+import org.asyndgan.discriminator.stage.Obstacle;
+import org.asyndgan.discriminator.stage.SiteStage;
 import org.asyndgan.protocol.ParticipationState;
 import org.asyndgan.protocol.RunSettings;
 
@@ -30,15 +27,14 @@ final class OpenRun {
     private final RunSettings settings;
     private final String sha256;
     private Reviewed reviewed;
+    private SiteStage stage = SiteStage.INITIAL;
+    private Optional<SiteStage> logged = Optional.empty();
 
-    /** The number of temporary refusals directly before the latest review. */
+    /** The number of refusals directly before the latest review. */
     private int retries;
 
-    /** The terminal state that an error or the site's loop has caused. */
-    private Optional<Participation> failure = Optional.empty();
-
     /** The last state that the centre was sent over the current connection. */
-    private Optional<Announcement> announced = Optional.empty();
+    private Optional<Announcer.Announcement> announced = Optional.empty();
 
     OpenRun(RunSettings settings, Reviewed first) {
         this.settings = settings;
@@ -50,19 +46,48 @@ final class OpenRun {
         return settings;
     }
 
+    String sha256() {
+        return sha256;
+    }
+
     Review review() {
         return reviewed.review();
     }
 
+    SiteStage stage() {
+        return stage;
+    }
+
+    SiteStage advance(Facts facts) {
+        stage = stage.next(facts);
+        return stage;
+    }
+
+    /** Returns false if the worker's log already has the current stage. */
+    boolean markLogged() {
+        boolean isNew = !logged.equals(Optional.of(stage));
+        logged = Optional.of(stage);
+        return isNew;
+    }
+
+    /** The work of a stage does not outlast its task. */
+    void endWork() {
+        stage = stage.isWorking() ? SiteStage.INITIAL : stage;
+    }
+
     void replaceReview(Reviewed next) {
-        retries = isTemporarilyRefused() ? retries + 1 : 0;
+        retries = review().refusal().isPresent() ? retries + 1 : 0;
         reviewed = next;
     }
 
     /** Whether the site waits for an obstacle to go away, and reviews the run again meanwhile. */
-    boolean isTemporarilyRefused() {
-        return review() instanceof Refusal refusal
-                && refusal.participation().state().mayTakePart();
+    boolean isTemporarilyRefused(SiteHistory history) {
+        return !history.isDeclined(settings.name(), sha256)
+                && blocked(history).filter(SiteStage::needsPerson).isPresent();
+    }
+
+    private Optional<SiteStage.Blocked> blocked(SiteHistory history) {
+        return review().refusal().map(refusal -> new SiteStage.Blocked(refusal.obstacle(), history.commitment(sha256)));
     }
 
     /** Whether a temporary refusal is old enough to be reviewed again; the delay doubles with each retry. Never for a declined run. */
@@ -74,16 +99,17 @@ final class OpenRun {
         if (awaitsFiles(history) && age.compareTo(MAX_BACKOFF_FOR_CHANGED_FILES) > 0) {
             return true;
         }
-        return isTemporarilyRefused()
+        return isTemporarilyRefused(history)
                 && age.compareTo(MIN_BACKOFF.multipliedBy(1L << Math.min(retries, MAX_DOUBLINGS))) > 0;
     }
 
     /** Whether the site would continue if the approved files were restored. */
     boolean awaitsFiles(SiteHistory history) {
-        if (review() instanceof Refusal refusal) {
-            boolean wasApproved = history.approvedTerms(sha256).isPresent();
-            return refusal.participation().equals(Review.DATA_CHANGED)
-                    || (wasApproved && refusal.participation().is(ParticipationState.AWAITING_APPROVAL));
+        Optional<SiteStage.Blocked> blocked = blocked(history);
+        if (blocked.isPresent()) {
+            return blocked.get().obstacle().equals(Obstacle.FILES_CHANGED)
+                    || (blocked.get().commitment() != Commitment.NONE
+                            && blocked.get().participation().is(ParticipationState.AWAITING_APPROVAL));
         }
         String offered = ApprovedFiles.fileName(review().terms());
         return !history.approvedTerms(sha256)
@@ -100,45 +126,16 @@ final class OpenRun {
         return reviewed.approvals() != history.approvals();
     }
 
-    void fail(Participation state) {
-        failure = Optional.of(state);
-    }
-
-    Optional<Announcement> announced() {
+    Optional<Announcer.Announcement> announced() {
         return announced;
     }
 
-    void markAnnounced(Announcement announcement) {
+    void markAnnounced(Announcer.Announcement announcement) {
         announced = Optional.of(announcement);
     }
 
     void forgetAnnouncement() {
         announced = Optional.empty();
-    }
-
-    /** Combines this state with the site's history into everything that determines the site's state in the run. */
-    RunFacts facts(SiteHistory history, Approval approval, boolean isShutDown, RunFacts.OtherWork otherWork) {
-        return new RunFacts(
-                history.isDeclined(settings.name(), sha256),
-                review() instanceof Refusal refusal ? Optional.of(refusal.participation()) : failure,
-                isShutDown,
-                history.pause(),
-                consent(history, approval != Approval.MANUAL),
-                history.sharedData(sha256).isPresent(),
-                otherWork);
-    }
-
-    private Consent consent(SiteHistory history, boolean isAutomatic) {
-        Optional<AuditEntry> approved = history.approval(settings.name(), sha256, review().terms());
-        if (approved.isPresent() && (isAutomatic || approved.get().type() == AuditEvent.APPROVED)) {
-            return Consent.RECORDED;
-        }
-        // After a decline, the centre could otherwise open the same run under another name.
-        return isAutomatic
-                        && history.isOpen(settings.name(), sha256)
-                        && history.allowsAutomaticApproval(settings.name())
-                ? Consent.AUTOMATIC
-                : Consent.MISSING;
     }
 
     /** A review, with the counters of the site's history from before the files were read, and the time at its end. */

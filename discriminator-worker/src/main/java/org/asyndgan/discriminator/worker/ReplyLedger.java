@@ -6,6 +6,7 @@ import org.asyndgan.discriminator.algorithm.round.ReplyOutbox;
 import org.asyndgan.discriminator.approval.AuditEntry;
 import org.asyndgan.discriminator.approval.AuditEvent;
 import org.asyndgan.discriminator.approval.AuditLog;
+import org.asyndgan.discriminator.status.SentTotals;
 import org.asyndgan.protocol.RoundReply;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SiteScore;
@@ -14,27 +15,14 @@ import org.asyndgan.protocol.SiteScore;
  * Records a site's replies in one run in its audit log.
  *
  * @param sha256 of the run file
- * @param consent throws if the site may no longer send
  */
-record ReplyLedger(AuditLog log, RunSettings run, String sha256, Runnable consent) implements ReplyOutbox.Ledger {
+record ReplyLedger(AuditLog log, RunSettings run, String sha256) implements ReplyOutbox.Ledger {
 
     private static final String ROUND = "round";
-    private static final String SCORES = "scores";
-    private static final String UPDATES = "updates";
 
     @Override
     public int lastRound() {
         return detail(ROUND, -1);
-    }
-
-    /** The number of replies with scores so far. */
-    int scores() {
-        return detail(SCORES, 0);
-    }
-
-    /** The number of replies with weights so far. */
-    int updates() {
-        return detail(UPDATES, 0);
     }
 
     private int detail(String name, int atFirst) {
@@ -57,13 +45,13 @@ record ReplyLedger(AuditLog log, RunSettings run, String sha256, Runnable consen
         };
         log.append(AuditEntry.ofWorker(run, AuditEvent.REPLIED, content + intensities)
                 .withDetails(Map.of(
-                        ROUND, Integer.toString(reply.round()),
-                        SCORES, Integer.toString(scores() + (reply.score().isPresent() ? 1 : 0)),
-                        UPDATES, Integer.toString(updates() + (reply.update().isPresent() ? 1 : 0)))));
-    }
-
-    @Override
-    public void requireConsent() {
-        consent.run();
+                        ROUND,
+                        Integer.toString(reply.round()),
+                        SentTotals.SCORES,
+                        Integer.toString(
+                                detail(SentTotals.SCORES, 0) + (reply.score().isPresent() ? 1 : 0)),
+                        SentTotals.UPDATES,
+                        Integer.toString(
+                                detail(SentTotals.UPDATES, 0) + (reply.update().isPresent() ? 1 : 0)))));
     }
 }

@@ -1,9 +1,5 @@
 package org.asyndgan.discriminator.worker;
 
-import static org.asyndgan.protocol.ParticipationState.AWAITING_APPROVAL;
-import static org.asyndgan.protocol.ParticipationState.DECLINED;
-import static org.asyndgan.protocol.ParticipationState.PAUSED;
-
 import java.time.InstantSource;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -17,10 +13,9 @@ import org.asyndgan.discriminator.approval.AuditLog;
 import org.asyndgan.discriminator.approval.MaskExamples;
 import org.asyndgan.discriminator.approval.SiteDecisions;
 import org.asyndgan.discriminator.approval.SiteHistory;
+import org.asyndgan.discriminator.stage.Obstacle;
 import org.asyndgan.discriminator.worker.Review.Offer;
 import org.asyndgan.discriminator.worker.Review.Refusal;
-import org.asyndgan.protocol.Participation;
-import org.asyndgan.protocol.ParticipationState;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.runtime.telemetry.WorkerHealth;
 import org.slf4j.Logger;
@@ -109,15 +104,16 @@ final class ReviewedRuns {
         SiteHistory history = log.history();
         long resumptions = history.resumptions();
         long approvals = history.approvals();
-        Review review = reviewer.review(run);
         Optional<String> shared = history.sharedData(SiteDecisions.sha256(run));
-        if (review instanceof Offer offer && shared.isPresent() && !shared.get().equals(offer.data())) {
-            review = new Refusal(
-                    Review.DATA_CHANGED,
-                    "The site's images or labels are no longer read as they were when it joined. Restore its files and settings, or decline the run.");
-        } else if (review instanceof Refusal refusal) {
-            review = withoutDecline(run, refusal);
-        }
+        Review review = switch (reviewer.review(run)) {
+            case Offer offer
+            when shared.isPresent() && !shared.get().equals(offer.data()) ->
+                new Refusal(
+                        Obstacle.FILES_CHANGED,
+                        "The site's images or labels are no longer read as they were when it joined. Restore its files and settings, or decline the run.");
+            case Offer offer -> offer;
+            case Refusal refusal -> refusal;
+        };
         recordReview(run, review);
         var reviewed = new OpenRun.Reviewed(review, resumptions, approvals, clock.instant());
         if (runs.containsKey(run)) {
@@ -138,23 +134,17 @@ final class ReviewedRuns {
         }
     }
 
-    /** Only a person may decline a run once it has been approved, so the site waits for one instead. */
-    private Refusal withoutDecline(RunSettings run, Refusal refusal) {
-        String sha256 = SiteDecisions.sha256(run);
-        if (!refusal.participation().is(DECLINED)
-                || log.history().approvedTerms(sha256).isEmpty()) {
-            return refusal;
-        }
-        ParticipationState waiting = log.history().sharedData(sha256).isPresent() ? PAUSED : AWAITING_APPROVAL;
-        return new Refusal(new Participation(waiting, refusal.participation().reason()), refusal.message());
-    }
-
     /** Throws ADG-434 if a new run cannot be recorded, because it could be neither counted nor approved. */
     private void recordReview(RunSettings run, Review review) {
         AuditEntry seen = AuditEntry.ofWorker(run, AuditEvent.SEEN, review.message())
                 .withDetails(review.terms())
                 .withRunFile(run.toJson());
-        examples.replace(run, review instanceof Offer offer ? offer.examples() : List.of());
+        examples.replace(
+                run,
+                switch (review) {
+                    case Offer offer -> offer.examples();
+                    case Refusal _ -> List.of();
+                });
         if (!log.history().isOpen(seen.run(), seen.sha256())) {
             log.append(seen);
             return;

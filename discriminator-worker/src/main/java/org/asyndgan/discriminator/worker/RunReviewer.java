@@ -14,6 +14,7 @@ import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
 import org.asyndgan.discriminator.approval.AuditLog;
 import org.asyndgan.discriminator.approval.SiteDecisions;
 import org.asyndgan.discriminator.page.SiteView;
+import org.asyndgan.discriminator.stage.Obstacle;
 import org.asyndgan.discriminator.worker.PolicyProperties.Approval;
 import org.asyndgan.imaging.dataset.CaseCache;
 import org.asyndgan.imaging.dataset.DatasetException;
@@ -22,8 +23,6 @@ import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.dataset.Warning;
 import org.asyndgan.imaging.volume.Listing;
 import org.asyndgan.networks.RunNetworks;
-import org.asyndgan.protocol.Participation;
-import org.asyndgan.protocol.ParticipationState;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.runtime.RunContext;
 import org.asyndgan.runtime.setting.SettingsLine;
@@ -97,18 +96,17 @@ final class RunReviewer implements ReviewedRuns.Reviewer {
             policy.check(run, !properties.withholdBody() && sharedData(run).isEmpty());
             requireNetworksFit(run);
             Review review = reviewFiles(run);
-            return review instanceof Review.Offer ? otherConventions(run).orElse(review) : review;
+            return review.refusal().isEmpty() ? otherConventions(run).orElse(review) : review;
         } catch (RuntimeException e) {
             CodedException detailed = CodedException.in(e)
                     .orElseGet(() -> new DatasetException(ErrorCode.RUN_UNSUITABLE, e.getMessage() + ".", e));
             view.refusedRun(run.name(), detailed.getMessage());
             CodedException error = filter.redactCoded(detailed);
-            Participation participation = switch (error.code()) {
-                case OUTSIDE_POLICY, TOO_FEW_PATIENTS ->
-                    new Participation(ParticipationState.DECLINED, error.getMessage());
+            Obstacle obstacle = switch (error.code()) {
+                case OUTSIDE_POLICY, TOO_FEW_PATIENTS -> new Obstacle(Obstacle.Kind.UNSUITABLE, error.getMessage());
                 default -> cannotLoad(run, error.code());
             };
-            return new Review.Refusal(participation, error.getMessage());
+            return new Review.Refusal(obstacle, error.getMessage());
         }
     }
 
@@ -126,7 +124,7 @@ final class RunReviewer implements ReviewedRuns.Reviewer {
                     "The site differs from the run in " + differences.size()
                             + " of its conventions. For the details and"
                             + " their remedies, see the site's page, or run `asyndgan site --dry-run` with the run file.");
-            return Optional.of(new Review.Refusal(Review.UNDECIDED, counted.getMessage()));
+            return Optional.of(new Review.Refusal(Obstacle.CONVENTIONS, counted.getMessage()));
         }
     }
 
@@ -160,7 +158,7 @@ final class RunReviewer implements ReviewedRuns.Reviewer {
             return new Review.Offer(advice + offer.message(), offer.terms(), offer.examples());
         }
         return new Review.Refusal(
-                Review.DATA_CHANGED,
+                Obstacle.FILES_CHANGED,
                 changed + " Restore them, and the site continues within a minute. The run cannot be approved again"
                         + " with other training cases, because the centre has their masks; to use those, ask the centre for a new run."
                         + (run.hasRounds() ? " The site stores the final model even while it waits." : "")
@@ -243,15 +241,11 @@ final class RunReviewer implements ReviewedRuns.Reviewer {
     }
 
     /** A fault of the folder or the disk says nothing about the run, so the site waits for its repair. */
-    private Participation cannotLoad(RunSettings run, ErrorCode code) {
-        String reason = "cannot load its data at the moment (" + code + ")";
-        if (sharedData(run).isPresent()) {
-            return new Participation(ParticipationState.LEFT, reason);
-        }
-        return FOLDER_FAULTS.contains(code)
-                ? new Participation(ParticipationState.AWAITING_APPROVAL, reason)
-                : new Participation(
-                        ParticipationState.DECLINED, "the run does not fit the site's data or machine (" + code + ")");
+    private Obstacle cannotLoad(RunSettings run, ErrorCode code) {
+        return sharedData(run).isPresent() || FOLDER_FAULTS.contains(code)
+                ? new Obstacle(Obstacle.Kind.UNREADABLE_DATA, code.appendTo("cannot load its data at the moment"))
+                : new Obstacle(
+                        Obstacle.Kind.UNSUITABLE, code.appendTo("the run does not fit the site's data or machine"));
     }
 
     /** Returns the run that was reviewed last, and pins its images in the cache until the context is closed. */

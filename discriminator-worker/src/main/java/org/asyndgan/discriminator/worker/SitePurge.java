@@ -16,9 +16,8 @@ import org.asyndgan.base.LockFile;
 import org.asyndgan.discriminator.approval.AuditEntry;
 import org.asyndgan.discriminator.approval.AuditEvent;
 import org.asyndgan.discriminator.approval.AuditLog;
-import org.asyndgan.discriminator.approval.SiteDecisions;
 import org.asyndgan.discriminator.approval.SiteHistory;
-import org.asyndgan.unet.ModelFiles;
+import org.asyndgan.discriminator.approval.SiteLayout;
 
 /**
  * Deletes what a site's state folder holds of its patients: images, masks, file names and trained networks.
@@ -36,7 +35,7 @@ public final class SitePurge {
 
     private SitePurge(AuditLog log, Consumer<String> out) {
         this.log = log;
-        this.state = log.file().getParent();
+        this.state = log.layout().state();
         this.out = out;
     }
 
@@ -51,7 +50,8 @@ public final class SitePurge {
     public static void run(AuditLog log, String by, Consumer<String> out) {
         var purge = new SitePurge(log, out);
         try {
-            LockFile lock = LockFile.tryExclusive(lockPath(log)).orElseThrow(purge::inUse);
+            LockFile lock =
+                    LockFile.tryExclusive(log.layout().of(SiteLayout.Part.LOCK)).orElseThrow(purge::inUse);
             try (lock) {
                 purge.removeAll();
             }
@@ -66,11 +66,6 @@ public final class SitePurge {
         purge.describeRest();
     }
 
-    /** The file whose lock keeps a purge and the site's workers apart. */
-    static Path lockPath(AuditLog log) {
-        return log.sibling(".lock");
-    }
-
     private CodedException inUse() {
         return new CodedException(
                 ErrorCode.FOLDER_IN_USE,
@@ -79,47 +74,79 @@ public final class SitePurge {
     }
 
     private void removeAll() throws IOException {
-        String site = log.site();
         for (Path cache : new ImageCaches(log).all()) {
             remove(cache, "cached real images");
         }
-        remove(new SiteDecisions(log).examples().folder(), "example masks");
+        remove(state.resolve("inspect.png"), "a contact sheet with real images");
+        for (Path folder : entries(state, _ -> true)) {
+            purgeFolder(folder);
+        }
+        StoredSplit.in(state, log.site()).keepAsHashes();
+        for (SiteLayout.Part part : SiteLayout.Part.values()) {
+            actionFor(part).on(log.layout().of(part));
+        }
+    }
+
+    private Action actionFor(SiteLayout.Part part) {
+        return switch (part) {
+            case EXAMPLE_MASKS -> path -> remove(path, "example masks");
+            case FILE_LISTS -> this::removeFileLists;
+            case SPLIT -> path -> remove(path, "the names of the training and test cases");
+            case SPLIT_HASHES ->
+                path -> keep(path, "keyed hashes of the cases' names, so that no training case becomes a test case");
+            case AUDIT_LOG -> path -> keep(path, "the audit log, which holds your decisions and names no patient");
+            case ANSWERS ->
+                path -> keep(path, "the count and checksums of the answers sent, which limit what the centre can ask");
+            case SECRET -> path -> keep(path, "the site's random secret");
+            // These say nothing about patients.
+            case AUDIT_RESERVE, PAGE_SECRET, MISSED_RUNS, FORMAT, LOCK -> _ -> {};
+        };
+    }
+
+    private Action actionFor(SiteLayout.RunPart part, String run) {
+        return switch (part) {
+            case WORK ->
+                path -> removeIfMarked(
+                        path, "run.json", "the U-Net's snapshots, the denoiser and the discriminator of run " + run);
+            case MODELS ->
+                path -> keep(path, "your models, which have learnt from your patients; delete them yourself");
+        };
+    }
+
+    private void removeFileLists(Path folder) throws IOException {
         List<String> needed = approvedRuns().stream()
                 .flatMap(seen -> log.history().approvedTerms(seen.sha256()).stream())
                 .map(ApprovedFiles::fileName)
                 .toList();
         if (needed.isEmpty()) {
-            remove(ApprovedFiles.folder(log), "lists of file names and patient ids");
+            remove(folder, "lists of file names and patient ids");
         }
-        for (Path list : entries(ApprovedFiles.folder(log), name -> !needed.contains(name))) {
+        for (Path list : entries(folder, name -> !needed.contains(name))) {
             remove(list, "file names and patient ids");
         }
-        remove(state.resolve("inspect.png"), "a contact sheet with real images");
-        // One folder can be of several kinds, because a dry run or an evaluation may be named after its run.
-        for (Path folder : entries(state, name -> true)) {
-            removeIfMarked(
-                    folder.resolve("site-" + site),
-                    "run.json",
-                    "the U-Net's snapshots, the denoiser and the discriminator of run " + folder.getFileName());
-            removeIfMarked(
-                    folder.resolve("results"), MARKER, "an evaluation's U-Nets, real images and scores per patient");
-            if (DryRun.mayHaveWritten(folder)) {
-                removeIfMarked(folder, MARKER, "a dry run's masks and real images");
-            }
-            keep(
-                    ModelFiles.ofSite(state, folder.getFileName().toString(), site),
-                    "your models, which have learnt from your patients; delete them yourself");
-            keep(folder.resolve("report.html"), "an evaluation's report, which shows real images; delete it yourself");
-            for (String scores : List.of("report.json", "utility.csv")) {
-                keep(folder.resolve(scores), "an evaluation's mean scores, which may be those of a single patient");
-            }
-            keep(
-                    folder.resolve("segmenter"),
-                    "a segmentation trainer's U-Nets, which may have learnt from real images; delete them yourself");
+    }
+
+    /** One folder can be of several kinds, because a dry run or an evaluation may be named after its run. */
+    private void purgeFolder(Path folder) throws IOException {
+        String name = folder.getFileName().toString();
+        for (SiteLayout.RunPart part : SiteLayout.RunPart.values()) {
+            actionFor(part, name).on(log.layout().of(name, part));
         }
-        StoredSplit split = StoredSplit.in(state, site);
-        split.keepAsHashes();
-        remove(split.file(), "the names of the training and test cases");
+        removeIfMarked(folder.resolve("results"), MARKER, "an evaluation's U-Nets, real images and scores per patient");
+        if (DryRun.mayHaveWritten(folder)) {
+            removeIfMarked(folder, MARKER, "a dry run's masks and real images");
+        }
+        keep(folder.resolve("report.html"), "an evaluation's report, which shows real images; delete it yourself");
+        for (String scores : List.of("report.json", "utility.csv")) {
+            keep(folder.resolve(scores), "an evaluation's mean scores, which may be those of a single patient");
+        }
+        keep(
+                folder.resolve("segmenter"),
+                "a segmentation trainer's U-Nets, which may have learnt from real images; delete them yourself");
+    }
+
+    private interface Action {
+        void on(Path path) throws IOException;
     }
 
     /** Deletes the marker last, so that an interrupted purge can be repeated. */
@@ -164,14 +191,6 @@ public final class SitePurge {
     }
 
     private void describeRest() {
-        keep(log.file(), "the audit log, which holds your decisions and names no patient");
-        keep(
-                log.sibling(".answers"),
-                "the count and checksums of the answers sent, which limit what the centre can ask");
-        keep(
-                StoredSplit.in(state, log.site()).hashFile(),
-                "keyed hashes of the cases' names, so that no training case becomes a test case");
-        keep(log.sibling(".secret"), "the site's random secret");
         for (AuditEntry seen : approvedRuns()) {
             out.accept("Run " + seen.run() + " is still approved, so its list of file names and patient ids is kept in "
                     + ApprovedFiles.folder(log)

@@ -10,6 +10,7 @@ import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FileErrors;
 import org.asyndgan.base.PrivateFiles;
+import org.asyndgan.discriminator.approval.SiteLayout;
 import org.asyndgan.protocol.SiteId;
 
 /**
@@ -36,7 +37,7 @@ public final class SiteSecret {
     }
 
     static Path file(Path state, SiteId site) {
-        return state.resolve("site-" + site + SUFFIX);
+        return new SiteLayout(state, site.slug()).of(SiteLayout.Part.SECRET);
     }
 
     /** Reads the secret, generating it first if the file is missing. */

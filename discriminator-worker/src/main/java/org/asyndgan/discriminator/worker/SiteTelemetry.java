@@ -7,18 +7,17 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.discriminator.algorithm.SiteObserver;
 import org.asyndgan.discriminator.algorithm.copycheck.CopyAlarm;
 import org.asyndgan.discriminator.algorithm.denoiser.DenoiserTraining;
 import org.asyndgan.discriminator.algorithm.gradient.SiteDiscriminator;
+import org.asyndgan.discriminator.algorithm.round.Activity;
 import org.asyndgan.discriminator.page.SiteView;
-import org.asyndgan.protocol.Participation;
+import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SiteCorrection;
 import org.asyndgan.protocol.SiteReport;
 import org.asyndgan.protocol.SyntheticBatch;
-import org.asyndgan.runtime.checkpoint.SnapshotSchedule;
 import org.asyndgan.runtime.telemetry.EventType;
 import org.asyndgan.runtime.telemetry.Telemetry;
 
@@ -61,8 +60,6 @@ final class SiteTelemetry implements SiteObserver {
     private static final EventType SNAPSHOT_FAILED = EventType.warn("snapshotFailed")
             .counter("asyndgan.site.snapshot.failures", "site")
             .problem("snapshots", "{reason}");
-    private static final EventType RETIRED =
-            EventType.warn("retired").health("abandoned the run: {code}", "another run");
     private static final EventType FINISHED =
             EventType.info("finished").health("finished after step {step}", "another run");
     private static final EventType STOPPED = EventType.info("stopped");
@@ -70,27 +67,23 @@ final class SiteTelemetry implements SiteObserver {
     private final SiteProperties properties;
     private final Telemetry telemetry;
     private final SiteView view;
-    private final Consumer<Participation> onChange;
-    private final Runnable onSending;
-    private final Runnable onSent;
+    private final Consumer<Activity> progress;
+    private final RunSettings run;
     private final Function<CopyAlarm, String> onAlarm;
     private long answers;
 
-    /** Creates the telemetry. {@code onSent} runs at each snapshot and at the end. */
     SiteTelemetry(
             SiteProperties properties,
             Telemetry telemetry,
             SiteView view,
-            Consumer<Participation> onChange,
-            Runnable onSending,
-            Runnable onSent,
+            Consumer<Activity> progress,
+            RunSettings run,
             Function<CopyAlarm, String> onAlarm) {
         this.properties = properties;
         this.telemetry = telemetry;
         this.view = view;
-        this.onChange = onChange;
-        this.onSending = onSending;
-        this.onSent = onSent;
+        this.progress = progress;
+        this.run = run;
         this.onAlarm = onAlarm;
     }
 
@@ -100,7 +93,10 @@ final class SiteTelemetry implements SiteObserver {
                 .with("denoiserStep", training.steps())
                 .local("loss", training.loss())
                 .emit();
-        view.state("training its denoiser");
+        progress.accept(
+                training.isChecking()
+                        ? Activity.of("checking its denoiser for memorisation")
+                        : new Activity("training its denoiser", training.steps(), training.maxSteps()));
         view.denoiser(training);
     }
 
@@ -113,36 +109,10 @@ final class SiteTelemetry implements SiteObserver {
         view.denoiser(training);
     }
 
-    /** Returns an observer for the snapshots of the denoiser's training, during which the site sends no masks or answers. */
-    SnapshotSchedule.Observer ofTraining() {
-        return new SnapshotSchedule.Observer() {
-            @Override
-            public void snapshotted(long step) {
-                reportSnapshot();
-            }
-
-            @Override
-            public void snapshotFailed(long step, String why) {
-                reportFailedSnapshot(why);
-            }
-        };
-    }
-
-    @Override
-    public void changing(Participation next) {
-        onChange.accept(next);
-        onSent.run();
-    }
-
-    @Override
-    public void sending() {
-        onSending.run();
-    }
-
     @Override
     public void started(long position, long replayed) {
         event(STARTED).local("position", position).with("replayed", replayed).emit();
-        view.state("taking part");
+        progress.accept(Activity.of("waiting for the generator's next batch"));
     }
 
     @Override
@@ -152,7 +122,8 @@ final class SiteTelemetry implements SiteObserver {
                 .step(batch.generatedBy().step())
                 .local("batch", batch.id())
                 .emit();
-        view.denoised(batch);
+        progress.accept(new Activity(
+                "denoising images for the draft", batch.generatedBy().step(), run.draftSteps()));
     }
 
     @Override
@@ -173,6 +144,9 @@ final class SiteTelemetry implements SiteObserver {
         all.forEach(event::local);
         (properties.sendRealScores() ? all : ofSynthetic).forEach(event::with);
         event.emit();
+        long draftSteps = run.draftSteps();
+        progress.accept(
+                new Activity("sending gradients", batch.generatedBy().step() - draftSteps, run.steps() - draftSteps));
         view.answered(batch, scores.answers(), all, Instant.now());
     }
 
@@ -226,52 +200,22 @@ final class SiteTelemetry implements SiteObserver {
 
     @Override
     public void snapshotted(long number) {
-        reportSnapshot();
-        onSent.run();
-    }
-
-    private void reportSnapshot() {
         event(SNAPSHOTTED).emit();
         view.snapshotted(Instant.now());
     }
 
     @Override
     public void snapshotFailed(long number, String why) {
-        reportFailedSnapshot(why);
-        onSent.run();
-    }
-
-    private void reportFailedSnapshot(String why) {
         event(SNAPSHOT_FAILED).local("reason", why).emit();
         view.problem(why);
     }
 
-    void retired(CodedException why) {
-        event(RETIRED)
-                .with("code", why.code())
-                .local("reason", why.getMessage())
-                .emit();
-        view.state("waiting for a run");
-        view.problem(why.getMessage());
-        onSent.run();
-    }
-
     void finished() {
         event(FINISHED).emit();
-        view.state("finished");
-        onSent.run();
-    }
-
-    /** Called when the site stops before it has joined, and so has sent nothing that the audit log counts. */
-    void stoppedTraining() {
-        event(STOPPED).emit();
-        view.state("waiting for a run");
     }
 
     void stopped() {
         event(STOPPED).emit();
-        view.state("waiting for a run");
-        onSent.run();
     }
 
     private Telemetry.Event event(EventType type) {

@@ -9,7 +9,7 @@ let shownEntries;
 const events = {
   STARTED: 'worker started', SEEN: 'run seen', APPROVED: 'approved', AUTO_APPROVED: 'approved automatically', DECLINED: 'declined',
   PAUSED: 'paused', SHUT_DOWN: 'shut down', RESUMED: 'resumed', STATE: 'state changed', SENT: 'sent so far', CLOSED: 'run closed',
-  REPLIED: 'reply to the trainer', MODEL_STORED: 'final model stored', ACKNOWLEDGED: 'alarm acknowledged', INTERRUPTED: 'unfinished line',
+  PUBLISHED: 'data set published', REPLIED: 'reply to the trainer', MODEL_STORED: 'final model stored', ACKNOWLEDGED: 'alarm acknowledged', INTERRUPTED: 'unfinished line',
   DENOISER: 'denoiser', SHARING: 'first joined, with data', WITHDRAWN: 'centre told of the decline', PURGED: 'images and networks purged', LOST: 'entry lost', UNREADABLE: 'unreadable line',
 };
 
@@ -47,24 +47,33 @@ function copyAlarm(review, time) {
   return [element('p', 'The latest copy alarm. Your image is on the left, and the synthetic one, which may be flipped, on the right:'), image];
 }
 
-/** Whether a run cannot go on until a person acts. A state is a label, optionally followed by a colon and a reason. */
-export function needsPerson(review) {
-  return /^(awaiting approval|paused: (?!paused by)|failed|left: cannot|declined\. )/.test(review.state);
+function terms() {
+  return collapsible('What the terms mean', list([
+    'A mask is the annotation of a slice, without its image.',
+    'The denoiser is a network that learns to remove noise from your images. It stays here, and only its answers to the centre’s noisy images leave.',
+    'The discriminator is a network that tells your images from synthetic ones. It stays here too.',
+    'A gradient says how a synthetic image should change to look more real to your discriminator.',
+    'The Dice score is the overlap of a predicted mask with yours, from 0 to 1.',
+    'The file docs/privacy.md in the program’s folder says what the centre can learn from each.',
+  ]));
 }
 
-function card(review, refusal, alarmTime, decide) {
+function card(run, refusal, alarmTime, decide) {
+  const { review } = run;
   const buttons = element('div', undefined, 'tools');
-  if (review.isApprovable) buttons.append(button('Approve', () => decide('approve', review)));
-  if (review.isDeclinable) buttons.append(button('Decline', () => decide('decline', review)));
+  if (review.isApprovable) buttons.append(button('Approve', () => decide('approve', run)));
+  if (review.isDeclinable) buttons.append(button('Decline', () => decide('decline', run)));
   const comparison = review.comparedWith
     ? `Differences from the last approved run, ${review.comparedWith}:${review.differences.length ? '' : ' none.'}`
     : 'The site has approved no other run.';
   const created = collapsible(
-    `Run ${review.run} – ${review.state}`,
+    `Run ${review.run} – ${run.state}`,
     list(review.summary.split('\n')),
+    ...(review.isApprovable ? [terms()] : []),
+    ...(run.result.length ? [collapsible('Result', element('p', run.result.join('\n'), 'lines'))] : []),
     ...(refusal && refusal !== review.summary ? [element('p', refusal, 'alert')] : []),
     ...(alarmTime ? copyAlarm(review, alarmTime) : []),
-    ...(review.state.includes('cannot load') ? [element('p', 'The site tries again every few minutes, and at once if you restart its worker.')] : []),
+    ...(run.label === 'blocked' && run.needsPerson ? [element('p', 'The site tries again every few minutes, and at once if you restart its worker.')] : []),
     ...(review.isApprovable ? examples(review) : []),
     element('p', comparison),
     list(review.differences),
@@ -73,12 +82,13 @@ function card(review, refusal, alarmTime, decide) {
     ...(review.isApprovable ? review.warnings.map((warning) => element('p', warning, 'alert')) : []),
     buttons);
   created.className = 'run';
-  created.open = needsPerson(review);
+  created.open = run.needsPerson;
   return created;
 }
 
 function row(entry) {
-  const details = Object.entries(entry.details ?? {}).map(([name, value]) => `${name}: ${value}`);
+  const repeatsText = ['STATE', 'PAUSED', 'DENOISER'].includes(entry.type);
+  const details = Object.entries(repeatsText ? {} : entry.details ?? {}).map(([name, value]) => `${name}: ${value}`);
   const lines = [...(entry.text?.split('\n') ?? []), ...details, ...(entry.type === 'SENT' || entry.type === 'STATE' || !entry.sha256 ? [] : [`SHA-256: ${entry.sha256}`])];
   const what = element('td', undefined, 'text wraps');
   what.append(lines.length > 3 ? collapsible(`${lines.length} details`, list(lines)) : lines.join(', '));
@@ -88,13 +98,14 @@ function row(entry) {
 }
 
 /** Renders only what has changed, so that expanded sections stay open. */
-export function showAudit(audit, decide) {
-  find('no-run').hidden = audit.runs.length > 0;
-  for (const review of audit.runs.toReversed()) {
-    const key = JSON.stringify([review, audit.refusals[review.run], audit.copyAlarms?.[review.run]]);
+export function showAudit(audit, runs, decide) {
+  find('no-run').hidden = runs.length > 0;
+  for (const run of runs.toReversed()) {
+    const { review } = run;
+    const key = JSON.stringify([review, run.state, run.needsPerson, run.declineEffect, run.result, audit.refusals[review.run], audit.copyAlarms?.[review.run]]);
     const shown = cards.get(review.run);
     if (shown?.key === key) continue;
-    const node = card(review, audit.refusals[review.run], audit.copyAlarms?.[review.run], decide);
+    const node = card(run, audit.refusals[review.run], audit.copyAlarms?.[review.run], decide);
     if (shown) shown.node.replaceWith(node); else find('runs').prepend(node);
     cards.set(review.run, { key, node });
   }

@@ -1,5 +1,5 @@
 // A site's own page. It polls its worker every two seconds while it is visible.
-import { needsPerson, showAudit } from './audit.js';
+import { showAudit } from './audit.js';
 import { Chart, csv } from './charts.js';
 import { duration, element, number, save } from './format.js';
 import { cell, overlay, picture, showLegend, sized } from './pictures.js';
@@ -12,6 +12,7 @@ const every = 2000;
 let site;
 let worker;
 let audit;
+let current;
 let table;
 let shownRun;
 let shownBatch;
@@ -44,7 +45,7 @@ async function refresh() {
     worker = await json('api/site');
     audit = await json('api/audit');
     site = worker.site;
-    site.state = stateOfSite();
+    current = worker.runs.find((run) => run.review.run === worker.current);
     isLost = false;
     lock(false);
     clockSkew = Date.now() - site.now;
@@ -65,11 +66,15 @@ function lock(locks, why = '') {
   find('wrong').hidden = !secret();
 }
 
-function stateOfSite() {
-  if (site.state === 'taking part' || site.state === 'training its denoiser') return site.state;
-  if (worker.pause) return 'paused';
-  const waiting = audit.runs.find(needsPerson);
-  return waiting ? waiting.state.split(/[:.]/)[0] : site.state;
+/** Whether this worker holds pictures and charts of the current run. They are in no record, so a restart loses them. */
+function isShown() {
+  return Boolean(current) && site.facts?.run === worker.current;
+}
+
+function showProgress() {
+  find('big-batches').textContent = number(current ? current.sent.denoised + current.sent.gradients : 0);
+  find('progress-text').textContent = current?.progress ?? '';
+  Object.assign(find('progress'), { hidden: !(current?.share >= 0), value: Math.max(0, current?.share ?? 0) });
 }
 
 function show() {
@@ -80,17 +85,17 @@ function show() {
     shownGallery = '';
     for (const id of ['settings', 'batch', 'gallery']) find(id).replaceChildren();
   }
-  find('name').textContent = facts ? `${facts.site} in run ${facts.run}` : audit.site;
-  document.title = `${audit.site}: ${site.state} – AsynDGAN site`;
-  for (const section of document.querySelectorAll('.of-run')) section.hidden = !facts;
-  find('big-batches').textContent = number(site.batches);
+  find('name').textContent = current ? `${audit.site} in run ${worker.current}` : audit.site;
+  for (const section of document.querySelectorAll('.of-run')) section.hidden = !isShown();
+  showProgress();
   const pause = worker.pause && `Paused by ${worker.pause.by} at ${worker.pause.at.slice(0, 19).replace('T', ' ')} UTC. ${worker.pause.text ?? ''}`;
-  const waiting = pause ? [] : audit.runs.filter(needsPerson).map((run) => `Run ${run.run} needs your attention; see Runs below.`);
-  const alerts = [pause, ...audit.alarms, ...waiting, site.problem].filter((text) => text);
+  const waiting = worker.runs.filter((run) => run.needsPerson).map((run) => `Run ${run.review.run} needs your attention; see Runs below.`);
+  const lost = worker.disconnections.map((why) => `The site has no connection, and keeps trying. ${why}`);
+  const alerts = [...lost, pause, ...audit.alarms, ...waiting, site.problem].filter((text) => text);
   find('alerts').hidden = alerts.length === 0;
   find('alerts').firstElementChild.replaceChildren(...alerts.map((text) => element('li', text)));
   showPart();
-  showAudit(audit, decide);
+  showAudit(audit, worker.runs, decide);
   if (!find('hold').checked) showBatch();
   showGallery();
   showDenoiser();
@@ -103,14 +108,16 @@ function show() {
 
 function showState() {
   const badge = find('badge');
-  find('next').hidden = site?.state !== 'finished';
-  const tone = { 'training its denoiser': 'good', 'taking part': 'good', finished: 'good' }[site?.state] ?? 'warn';
+  const isOffline = worker?.disconnections.length > 0;
+  const isGood = !worker?.pause && (current?.isWorking || current?.label === 'finished');
+  find('next').hidden = current?.label !== 'finished';
   const silence = hasLeft ? 'shut down; the worker has exited' : 'no response from the worker';
-  const text = isLocked ? 'locked' : isLost ? silence : site.state;
+  const text = isLocked ? 'locked' : isLost ? silence : isOffline ? 'no connection' : worker.state;
+  document.title = `${audit ? `${audit.site}: ` : ''}${text} – AsynDGAN site`;
   if (badge.textContent !== text) badge.textContent = text;
-  badge.className = `badge ${isLost ? 'bad' : tone}`;
+  badge.className = `badge ${isLost || isOffline ? 'bad' : isGood ? 'good' : 'warn'}`;
   find('age').textContent = !site?.judged ? '' : `last batch scored ${duration(Math.max(0, Date.now() - clockSkew - site.judged.at))} ago`;
-  for (const id of ['pause', 'take-part', 'acknowledge', 'leave']) find(id).disabled = isLost;
+  for (const control of document.querySelectorAll('#pause, #take-part, #acknowledge, #leave, #runs button')) control.disabled = isLost;
 }
 
 function showPart() {
@@ -139,6 +146,7 @@ async function post(path, parameters, done) {
   try {
     await request(`${path}?${query}`, { method: 'POST' });
     find('answer').textContent = done;
+    setTimeout(() => { if (find('answer').textContent === done) find('answer').textContent = ''; }, 3 * every);
   } catch (failure) {
     isAccepted = failure.cause === 507;
     find('answer').textContent = {
@@ -165,7 +173,7 @@ function confirm([title, text, yes], action) {
 }
 
 function ask(name) {
-  confirm(questions[name], () => choose(name));
+  if (requireName()) confirm(questions[name], () => choose(name));
 }
 
 function requireName() {
@@ -182,12 +190,11 @@ function acknowledge() {
   confirm(['Acknowledge the alarm?', text, 'Acknowledge'], () => post('api/alarms/acknowledge', { latestAlarm }, 'The alarm is acknowledged.'));
 }
 
-function decide(decision, review) {
+function decide(decision, { review, declineEffect }) {
   if (!requireName()) return;
   const question = decision === 'approve'
     ? [`Approve run ${review.run}?`, 'The site publishes what the summary lists and starts sending gradients. Data that has been sent cannot be recalled.', 'Approve']
-    : [`Decline run ${review.run}?`, 'The run continues without this site. If the site has joined, this withdraws it, and its masks'
-      + ' are left out of the data set. You can still approve the run again while it is open.', 'Decline'];
+    : [`Decline run ${review.run}?`, declineEffect, 'Decline'];
   confirm(question, () => post(`api/runs/${review.run}/${decision}`, { sha256: review.sha256 }, `Run ${review.run} is ${decision}d.`));
 }
 
@@ -229,7 +236,7 @@ function figure(caption, parts) {
 }
 
 function showBatch(isForced) {
-  const batch = site.judged;
+  const batch = find('hold').checked && shownBatch ? shownBatch : site.judged;
   find('no-batch').hidden = Boolean(batch);
   find('batch-tools').hidden = !batch;
   showLegend(find('legend'), batch && site.facts ? site.facts.classes : []);
@@ -248,23 +255,21 @@ function showGallery(isForced) {
 }
 
 function showDenoiser() {
-  const denoiser = site.denoiser;
-  find('denoiser').hidden = !denoiser;
-  if (!denoiser) return;
-  const progress = `step ${number(denoiser.steps)} of at most ${number(denoiser.maxSteps)}`;
-  find('denoiser-text').textContent = denoiser.verdict
-    ?? (denoiser.isChecking ? `The training has ended at ${progress}. The site is checking for memorisation.` : `The site is training on its own images: ${progress}.`);
-  Object.assign(find('denoiser-progress'), { hidden: Boolean(denoiser.verdict), max: denoiser.maxSteps, value: denoiser.steps });
-  find('reconstructions-note').hidden = denoiser.correlations.length === 0;
-  const key = [site.facts.run, ...denoiser.correlations].join();
+  const correlations = isShown() ? site.correlations : [];
+  find('denoiser').hidden = !current?.denoiser;
+  find('denoiser-text').textContent = current?.denoiserWarning || 'The site uses its denoiser, which has passed its checks.';
+  find('denoiser-verdict').textContent = current?.denoiser ?? '';
+  find('reconstructions-note').hidden = correlations.length === 0;
+  const key = [worker.current, ...correlations].join();
   if (key === shownReconstructions) return;
   shownReconstructions = key;
-  find('reconstructions').replaceChildren(...denoiser.correlations.map(reconstructionFigure));
+  find('reconstructions').replaceChildren(...correlations.map(reconstructionFigure));
 }
 
 function showModel() {
-  const text = site.rounds.lines.join('\n');
+  const text = current?.result.join('\n') ?? '';
   find('model').hidden = !text;
+  find('h-model').textContent = `Your model of run ${worker.current}`;
   if (find('model-text').textContent !== text) find('model-text').textContent = text;
 }
 
@@ -310,22 +315,23 @@ function showDiscriminator() {
 }
 
 function showWire() {
-  const facts = site.facts;
-  if (!facts) return;
-  const scores = facts.sendsRealScores ? 'sent' : 'not sent';
+  find('sent').hidden = !current;
+  if (!current) return;
+  const { sent } = current;
   const rows = [
-    ['Received: synthetic images', `${number(site.images)} in ${number(site.batches)} batches`, 'generated from your masks'],
-    ['Received and refused', number(site.refused), 'batches that were unreadable or broke the rules of the run'],
-    ['Outgoing: denoised batches', number(site.draftBatches), 'answers of the denoiser, for the draft; see --withhold-denoiser'],
-    ['Outgoing: gradients', number(site.batches - site.draftBatches), 'how each synthetic image should change, one per batch'],
-    ['Outgoing: masks', number(facts.masks), 'with pseudonymous ids, image sizes, patients per class (up to five) and, for volumes, their order unless --withhold-slice-order is set'],
-    ['Outgoing: losses on real images', scores, 'set by --send-real-scores; the scores are never sent'],
-    ['Outgoing: Dice scores', number(site.rounds.scores), 'of the synthetic U-Net and of the final model, each beside that of your own U-Net'],
-    ['Outgoing: intensity check', 'one yes or no', 'whether the synthetic intensities of any class differ clearly from yours, in a run with rounds; the values stay here'],
-    ['Outgoing: weights', number(site.rounds.updates), 'of the U-Net, after a round of fine-tuning on your images; only with --send-weights'],
-    ['Kept on site: real images', number(facts.trainingImages), 'with file names and patient ids'],
-    ['Kept on site: discriminator', `${number(facts.parameters)} parameters`, 'trained on your images'],
+    ['Outgoing: masks', number(sent.masks), 'with pseudonymous ids, image sizes, patients per class (up to five) and, for volumes, their order unless --withhold-slice-order is set'],
+    ['Outgoing: denoised batches', number(sent.denoised), 'answers of the denoiser, for the draft; see --withhold-denoiser'],
+    ['Outgoing: gradients', number(sent.gradients), 'how each synthetic image should change, one per batch'],
+    ['Outgoing: Dice scores', number(sent.scores), 'of the synthetic U-Net and of the final model, each beside that of your own U-Net; the first also says whether the synthetic intensities differ clearly from yours'],
+    ['Outgoing: weights', number(sent.weights), 'of the U-Net, after a round of fine-tuning on your images; only with --send-weights'],
   ];
+  if (isShown()) {
+    rows.push(
+      ['Outgoing: losses on real images', site.facts.sendsRealScores ? 'sent' : 'not sent', 'set by --send-real-scores'],
+      ['Received and refused', number(site.refused), 'batches that were unreadable or broke the rules of the run, since the worker started'],
+      ['Kept on site: real images', number(site.facts.trainingImages), 'with file names and patient ids'],
+      ['Kept on site: discriminator', `${number(site.facts.parameters)} parameters`, 'trained on your images']);
+  }
   const body = find('wire').tBodies[0];
   body.replaceChildren(...rows.map(([what, much, meaning]) => {
     const row = element('tr');
@@ -347,7 +353,7 @@ function showSettings() {
 
 find('pause').addEventListener('click', () => ask('pause'));
 find('leave').addEventListener('click', () => ask('leave'));
-find('take-part').addEventListener('click', () => choose('take-part'));
+find('take-part').addEventListener('click', () => requireName() && choose('take-part'));
 find('acknowledge').addEventListener('click', acknowledge);
 find('unlock').addEventListener('submit', (event) => {
   event.preventDefault();

@@ -2,6 +2,7 @@ package org.asyndgan.discriminator.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.micronaut.context.DefaultApplicationContextBuilder;
 import io.micronaut.context.annotation.Property;
 import io.micronaut.core.annotation.Introspected;
@@ -28,11 +29,12 @@ import org.asyndgan.discriminator.algorithm.denoiser.SmallSite;
 import org.asyndgan.discriminator.approval.AuditEntry;
 import org.asyndgan.discriminator.approval.AuditEvent;
 import org.asyndgan.discriminator.approval.SiteDecisions;
+import org.asyndgan.discriminator.stage.Pause;
 import org.asyndgan.imaging.image.LabelMap;
-import org.asyndgan.protocol.Participation;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.runtime.setting.Settings;
 import org.asyndgan.runtime.setting.WorkerArguments;
+import org.asyndgan.runtime.telemetry.ConnectionHealth;
 import org.asyndgan.runtime.telemetry.WorkerHealth;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -106,7 +108,7 @@ class SiteControllerTest {
 
     @Test
     void onlyTheAcknowledgementOfTheAlarmThatWasShownEndsIt() {
-        AuditEntry alarm = AuditEntry.of(AuditEvent.PAUSED, AuditEntry.WORKER, Participation.COPY_ALARM.reason());
+        AuditEntry alarm = AuditEntry.of(RunSettings.DEFAULT, Pause.COPY_ALARM);
         decisions.log().append(alarm.about("copied", "abc"));
 
         assertThat(retrieve("/api/audit", String.class)).contains("of run copied was very close", alarm.at());
@@ -159,18 +161,16 @@ class SiteControllerTest {
     }
 
     @Test
-    void showsTheDenoisersVerdictAndReconstructionsUntilTheImagesAreReleased() {
+    void showsTheDenoisersReconstructionsUntilTheImagesAreReleased() {
         DenoiserPlan plan = SmallSite.plan(SmallSite.ONE_STEP, SmallSite.patients(10));
         var shown = new SiteView();
-        var controller = new SiteController(shown, decisions, new WorkerHealth());
+        var controller = new SiteController(
+                shown, decisions, new WorkerHealth(), new ConnectionHealth(new SimpleMeterRegistry()));
         shown.opened(plan.run(), plan.masks(), 1, false, "");
         shown.denoiser(DenoiserTraining.completed(plan));
-        shown.denoised(SmallSite.draft(plan.run(), plan.masks(), 0));
 
         SiteView.Summary summary = controller.site().site();
-        assertThat(summary.denoiser().verdict()).contains("has passed");
-        assertThat(summary.denoiser().correlations()).hasSize(4).isSortedAccordingTo(Collections.reverseOrder());
-        assertThat(summary.draftBatches()).isEqualTo(1);
+        assertThat(summary.correlations()).hasSize(4).isSortedAccordingTo(Collections.reverseOrder());
         assertThat(summary.gallery()).isEmpty();
         assertThat(controller.reconstruction(3, "real").orElseThrow())
                 .isNotEqualTo(controller.reconstruction(3, "reconstruction").orElseThrow());
@@ -189,7 +189,7 @@ class SiteControllerTest {
         String address = "/api/runs/alarmed/copy-alarm.png";
         assertThat(send(HttpRequest.GET(address)).code()).isEqualTo(404);
 
-        PrivateFiles.write(decisions.copyAlarmPicture("alarmed"), new byte[] {1, 2});
+        PrivateFiles.write(decisions.log().layout().copyAlarmPicture("alarmed"), new byte[] {1, 2});
 
         assertThat(retrieve("/api/audit", String.class)).contains("\"copyAlarms\":{\"alarmed\":");
         assertThat(retrieve(address, byte[].class)).containsExactly(1, 2);
@@ -217,7 +217,7 @@ class SiteControllerTest {
                 .append(AuditEntry.of(AuditEvent.SEEN, AuditEntry.WORKER, "")
                         .about("nuclei", "abc")
                         .withDetails(terms));
-        assertThat(retrieve("/api/audit", String.class)).contains("\"isApprovable\":true");
+        assertThat(retrieve("/api/site", String.class)).contains("\"isApprovable\":true");
 
         HttpResponse<?> refused = post("/api/runs/nuclei/approve?sha256=abc");
         assertThat(refused.code()).isEqualTo(409);

@@ -33,15 +33,13 @@ class SiteViewTest {
     private final SharedMasks masks = masks();
 
     @Test
-    void countsAnsweredBatches() {
+    void showsTheLatestBatchAndCountsRefusals() {
         opened();
         answer(1, 4);
         answer(2, 4);
         view.refused();
 
         SiteView.Summary summary = view.summary(NOW);
-        assertThat(summary.batches()).isEqualTo(2);
-        assertThat(summary.images()).isEqualTo(8);
         assertThat(summary.refused()).isEqualTo(1);
         assertThat(summary.judged().number()).isEqualTo(2);
         assertThat(summary.judged().rows()).containsExactly(0, 1, 2, 3);
@@ -53,7 +51,7 @@ class SiteViewTest {
         opened();
         answer(1, 1);
         opened();
-        assertThat(view.summary(NOW).batches()).isEqualTo(1);
+        assertThat(view.summary(NOW).judged().number()).isEqualTo(1);
 
         opened("second");
 

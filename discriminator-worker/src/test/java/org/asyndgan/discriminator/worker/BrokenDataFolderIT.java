@@ -266,7 +266,10 @@ class BrokenDataFolderIT {
     }
 
     private void untilStateHas(String text) {
-        until(() -> audit.history().state(RUN.name()).contains(text));
+        until(() -> audit.history()
+                .stage(RUN.name())
+                .filter(stage -> stage.participation().toString().contains(text))
+                .isPresent());
     }
 
     private void until(Callable<Boolean> condition) {

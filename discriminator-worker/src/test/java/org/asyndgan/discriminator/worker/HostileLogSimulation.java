@@ -37,6 +37,7 @@ import org.asyndgan.discriminator.approval.AuditEntry;
 import org.asyndgan.discriminator.approval.AuditEvent;
 import org.asyndgan.discriminator.approval.AuditLog;
 import org.asyndgan.discriminator.approval.SiteDecisions;
+import org.asyndgan.discriminator.stage.Facts;
 import org.asyndgan.discriminator.worker.PolicyProperties.Approval;
 import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.dataset.TrainingSample;
@@ -138,7 +139,7 @@ class HostileLogSimulation {
         private final HostileLog log = new HostileLog();
         private final SiteDecisions staff;
         private final Map<Long, BatchId> answeredByWeights = new HashMap<>();
-        private SiteRuns runs;
+        private SiteDriver runs;
         private SiteDiscriminator discriminator;
         private Optional<SiteLoop> loop = Optional.empty();
         private String engine = "first";
@@ -244,7 +245,7 @@ class HostileLogSimulation {
 
         private void restart() {
             loop = Optional.empty();
-            runs = new SiteRuns(
+            runs = new SiteDriver(
                     this,
                     this,
                     run -> false,
@@ -276,14 +277,15 @@ class HostileLogSimulation {
                 checkedBeforePoll = copyCheck.summary().images();
                 if (isSelected && loop.isPresent()) {
                     loop.get().pollOnce();
-                } else if (isSelected && runs.activate(RUN)) {
+                } else if (isSelected && runs.activate(RUN).isWorking()) {
+                    runs.observe(Facts.Observed.NOTHING.with(Facts.DenoiserState.READY));
                     loop = Optional.of(newLoop());
                     loop.get().recover();
                 } else {
-                    loop.ifPresent(open -> open.leave(runs.target()));
+                    loop.ifPresent(open -> open.leave(runs.stage().participation()));
                     disconnect();
                 }
-            } catch (ConnectionLost | ConsentEndedException e) {
+            } catch (ConnectionLost | ConsentGate.Shut e) {
                 disconnect();
             } catch (CodedException e) {
                 requireFullDisk(e);
@@ -312,7 +314,7 @@ class HostileLogSimulation {
                     Optional.of(copyCheck),
                     "session",
                     false,
-                    log,
+                    new ConsentGate(runs).around(log, () -> {}),
                     new SnapshotSchedule(new FailingSnapshots(), () -> nanos, this),
                     AnswerJournal.open(state.resolve("answers"), RUN, engine),
                     () -> 0,
@@ -343,16 +345,6 @@ class HostileLogSimulation {
         public boolean publish(RunSettings run, Announcer.Announcement announcement, boolean onlyIfFirst) {
             assertThat(announcement.participation()).isNotEqualTo(Participation.JOINED);
             return true;
-        }
-
-        @Override
-        public void changing(Participation next) {
-            runs.changing(RUN, next);
-        }
-
-        @Override
-        public void sending() {
-            runs.sending();
         }
 
         @Override

@@ -12,6 +12,7 @@ import org.asyndgan.discriminator.approval.AuditEntry;
 import org.asyndgan.discriminator.approval.AuditEvent;
 import org.asyndgan.discriminator.approval.AuditLog;
 import org.asyndgan.discriminator.approval.SiteDecisions;
+import org.asyndgan.discriminator.approval.SiteLayout;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,7 +29,7 @@ class ImageCachesTest {
         }
         var caches = new ImageCaches(log);
 
-        try (var _ = LockFile.shared(SitePurge.lockPath(log))) {
+        try (var _ = LockFile.shared(log.layout().of(SiteLayout.Part.LOCK))) {
             caches.discardUnused(Optional.empty());
         }
         assertThat(folder.toFile().list()).as("while a worker runs").hasSize(6);

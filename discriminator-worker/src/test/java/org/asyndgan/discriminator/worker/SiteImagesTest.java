@@ -29,6 +29,7 @@ import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
 import org.asyndgan.discriminator.approval.AuditLog;
 import org.asyndgan.discriminator.approval.SiteDecisions;
 import org.asyndgan.discriminator.page.SiteView;
+import org.asyndgan.discriminator.stage.Obstacle;
 import org.asyndgan.fixture.TinySites;
 import org.asyndgan.imaging.dataset.DatasetJson;
 import org.asyndgan.networks.RunNetworks;
@@ -111,7 +112,7 @@ class SiteImagesTest {
         assertThat(review)
                 .isInstanceOfSatisfying(
                         Review.Refusal.class,
-                        refusal -> assertThat(refusal.participation()).hasToString("awaiting approval"));
+                        refusal -> assertThat(refusal.obstacle()).isEqualTo(Obstacle.CONVENTIONS));
         assertThat(review.message()).contains("1 of its conventions", "ADG-220").doesNotContain("small", "spacing");
         assertThat(log.list)
                 .extracting(ILoggingEvent::getFormattedMessage)

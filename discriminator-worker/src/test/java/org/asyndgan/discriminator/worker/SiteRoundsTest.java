@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import org.asyndgan.base.Progress;
 import org.asyndgan.base.format.Migrations;
+import org.asyndgan.discriminator.algorithm.round.ModelTexts;
 import org.asyndgan.discriminator.algorithm.round.ReplyOutbox;
 import org.asyndgan.discriminator.algorithm.round.RoundData;
 import org.asyndgan.discriminator.algorithm.round.SiteModels;
@@ -25,7 +26,6 @@ import org.asyndgan.discriminator.algorithm.round.SiteRounds;
 import org.asyndgan.discriminator.algorithm.secret.KeyedRandom;
 import org.asyndgan.discriminator.approval.AuditLog;
 import org.asyndgan.discriminator.approval.SiteDecisions;
-import org.asyndgan.discriminator.page.SiteView;
 import org.asyndgan.fixture.TinySites;
 import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.inspect.LabelLegend;
@@ -98,7 +98,7 @@ class SiteRoundsTest implements SiteRoundLog {
         assertThat(new AuditLog(root.resolve(state), "mercy").file())
                 .content()
                 .containsOnlyOnce("show a clear mismatch");
-        assertThat(model(SiteModels.SUMMARY))
+        assertThat(model(ModelTexts.SUMMARY))
                 .content()
                 .containsPattern(
                         "POOR for this site. In channel grey, class 255 has a median of 100 .* but 24\\d in the real");
@@ -110,8 +110,7 @@ class SiteRoundsTest implements SiteRoundLog {
             int patients, int median, int format, IntensityVerdict expected) throws IOException {
         site(patients, 0);
         RunSettings run = RUN.with(Migrations.impliedSettings(format));
-        var models =
-                new SiteModels(run, data, new LabelLegend(List.of(0, 7), List.of()), model(""), ModelSummary::linesOf);
+        var models = new SiteModels(run, data, new LabelLegend(List.of(0, 7), List.of()), model(""));
 
         assertThat(models.compare(mediansAt(median))).isEqualTo(expected);
     }
@@ -139,7 +138,7 @@ class SiteRoundsTest implements SiteRoundLog {
         work(0, 3);
 
         models().claim("first");
-        assertThat(models().summary()).isNotEmpty();
+        assertThat(new ModelTexts(model("")).summary()).isNotEmpty();
         models().claim("second");
 
         assertThat(model(ModelFiles.OWN)).doesNotExist();
@@ -152,7 +151,7 @@ class SiteRoundsTest implements SiteRoundLog {
         models().claim("run images");
         work(0);
 
-        SiteModels.keepUnscored(RUN, "run", model(""), network(3), ModelSummary::linesOf);
+        SiteModels.keepUnscored(RUN, "run", model(""), network(3));
         models().claim("run images");
 
         NetworkFile stored = NetworkFile.read(model(ModelFiles.FINAL));
@@ -162,7 +161,7 @@ class SiteRoundsTest implements SiteRoundLog {
                         .orElseThrow()
                         .values())
                 .containsExactly(0, 7);
-        assertThat(model(SiteModels.SUMMARY)).content().contains("NO SCORE", "approved files");
+        assertThat(model(ModelTexts.SUMMARY)).content().contains("NO SCORE", "approved files");
     }
 
     @Test
@@ -177,7 +176,7 @@ class SiteRoundsTest implements SiteRoundLog {
         assertThat(replies.get(0).score().orElseThrow().optimistic()).isFalse();
         assertThat(SegmentationTraining.weightsIn(NetworkFile.read(model(ModelFiles.FINAL)), RUN))
                 .isEqualTo(network(3).weights());
-        assertThat(model(SiteModels.SUMMARY))
+        assertThat(model(ModelTexts.SUMMARY))
                 .content()
                 .contains("5 test patients", "segment --predict")
                 .containsPattern("WORSE .* own images\\. The difference in Dice is -0\\.\\d+ \\(");
@@ -206,7 +205,7 @@ class SiteRoundsTest implements SiteRoundLog {
         try (SiteRounds rounds = open()) {
             rounds.pollOnce();
 
-            assertThat(rounds.activity()).startsWith("skipping round 1 of 2");
+            assertThat(rounds.activity().description()).startsWith("skipping round 1 of 2");
         }
     }
 
@@ -238,7 +237,7 @@ class SiteRoundsTest implements SiteRoundLog {
         assertThat(data.ownTraining()).hasSize(5);
         assertThat(replies.get(0).score().orElseThrow().optimistic()).isTrue();
         assertThat(replies.get(1).score()).isEmpty();
-        assertThat(model(SiteModels.SUMMARY)).content().contains("2 test patients, too few", "lacks 3");
+        assertThat(model(ModelTexts.SUMMARY)).content().contains("2 test patients, too few", "lacks 3");
     }
 
     @Test
@@ -249,7 +248,7 @@ class SiteRoundsTest implements SiteRoundLog {
 
         assertThat(replies).hasSize(3).allMatch(reply -> reply.score().isEmpty() && reply.sendsWeights());
         assertThat(replies.get(1).update().orElseThrow().patients()).isEqualTo(3);
-        assertThat(model(SiteModels.SUMMARY)).content().contains("NO SCORE");
+        assertThat(model(ModelTexts.SUMMARY)).content().contains("NO SCORE");
     }
 
     @Test
@@ -315,10 +314,10 @@ class SiteRoundsTest implements SiteRoundLog {
     void nothingIsSentOrRecordedWithoutConsent() throws IOException {
         site(8, 5);
         consent = () -> {
-            throw new ConsentEndedException();
+            throw new ConsentGate.Shut();
         };
 
-        assertThatThrownBy(() -> work(0)).isInstanceOf(ConsentEndedException.class);
+        assertThatThrownBy(() -> work(0)).isInstanceOf(ConsentGate.Shut.class);
         assertThat(replies).isEmpty();
         assertThat(ledger().lastRound()).isEqualTo(-1);
     }
@@ -329,11 +328,8 @@ class SiteRoundsTest implements SiteRoundLog {
         work(0);
         var telemetry = new Telemetry(event -> {}, new Meters(new SimpleMeterRegistry()), new WorkerHealth());
         try (SiteRounds rounds = open()) {
-            var task = new RoundTask(
-                    rounds,
-                    () -> now,
-                    new RoundReporter(telemetry, new SiteView(), ledger(), models(), error -> {}, () -> {}));
-            now += RoundTask.MAX_SILENCE.toNanos();
+            var task = new RoundWork(rounds, new ModelTexts(model("")), telemetry, _ -> {}, () -> {}, () -> now);
+            now += RoundWork.MAX_SILENCE.toNanos();
             networks.add(network(0));
             task.pollOnce();
             assertThat(task.isDone()).isFalse();
@@ -368,12 +364,17 @@ class SiteRoundsTest implements SiteRoundLog {
         return rounds;
     }
 
+    @Override
+    public void requireOpen() {
+        consent.run();
+    }
+
     private ReplyLedger ledger() {
-        return new ReplyLedger(new AuditLog(root.resolve(state), "mercy"), RUN, SiteDecisions.sha256(RUN), consent);
+        return new ReplyLedger(new AuditLog(root.resolve(state), "mercy"), RUN, SiteDecisions.sha256(RUN));
     }
 
     private SiteModels models() {
-        return new SiteModels(RUN, data, new LabelLegend(List.of(0, 7), List.of()), model(""), ModelSummary::linesOf);
+        return new SiteModels(RUN, data, new LabelLegend(List.of(0, 7), List.of()), model(""));
     }
 
     private Path model(String file) {

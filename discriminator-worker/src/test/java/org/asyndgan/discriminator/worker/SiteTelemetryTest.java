@@ -15,6 +15,7 @@ import org.asyndgan.protocol.BatchId;
 import org.asyndgan.protocol.GeneratorVersion;
 import org.asyndgan.protocol.MaskUse;
 import org.asyndgan.protocol.RunEvent;
+import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SiteCorrection;
 import org.asyndgan.protocol.SiteId;
 import org.asyndgan.protocol.SiteReport;
@@ -58,9 +59,8 @@ class SiteTelemetryTest {
                         "mercy", "data", null, List.of(), false, false, false, sends, false, CopyCheck.Mode.PAUSE),
                 new Telemetry(events::add, new Meters(meters), new WorkerHealth()),
                 new SiteView(),
-                next -> {},
-                () -> {},
-                () -> {},
+                _ -> {},
+                RunSettings.DEFAULT,
                 alarm -> "");
     }
 }

@@ -526,7 +526,7 @@ class SiteWorkerIT {
         assertThat(manifests(run).toString()).doesNotContain("correlation");
         AuditLog audit = new AuditLog(folder.resolve("state"), "mercy");
         assertThat(Files.readString(audit.file())).contains("ADG-450");
-        assertThat(new SiteDecisions(audit).copyAlarmPicture(run.name())).isNotEmptyFile();
+        assertThat(audit.layout().copyAlarmPicture(run.name())).isNotEmptyFile();
 
         new SiteDecisions(audit).acknowledge("Ada", "");
         restarted.until(() -> answers(run).size() == 3);

@@ -1,9 +1,5 @@
 package org.asyndgan.protocol;
 
-import java.util.Arrays;
-import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.asyndgan.base.ErrorCode;
 
 /**
@@ -11,8 +7,9 @@ import org.asyndgan.base.ErrorCode;
  *
  * @param reason may be empty; truncated to {@value #MAX_REASON} printable characters. It is sent to the centre, so it
  *     holds only fixed text, error codes and run settings, never exception messages, file names or patient counts
+ * @param trainingPercent how far a site in {@link ParticipationState#TRAINING} has come, 0 to 100
  */
-public record Participation(ParticipationState state, String reason) {
+public record Participation(ParticipationState state, String reason, int trainingPercent) {
 
     public static final int MAX_REASON = 500;
 
@@ -27,36 +24,22 @@ public record Participation(ParticipationState state, String reason) {
     public static final Participation STATE_NOT_SAVED = new Participation(
             ParticipationState.PAUSED, "the site cannot save its state (" + ErrorCode.SNAPSHOT_NOT_WRITTEN + ")");
 
-    private static final String SEPARATOR = ": ";
-
-    private static final Pattern PERCENT = Pattern.compile("(\\d{1,3}) % ");
-
     public Participation {
         reason = reason.substring(0, Math.min(reason.length(), MAX_REASON)).replaceAll("\\p{C}", "?");
+        trainingPercent = Math.clamp(trainingPercent, 0, 100);
+    }
+
+    public Participation(ParticipationState state, String reason) {
+        this(state, reason, 0);
     }
 
     /** The state of a site that trains its denoiser. It names no steps, because they follow the number of patients. */
-    public static Participation training(long percent) {
-        return new Participation(ParticipationState.TRAINING, percent + " % done");
-    }
-
-    /** The percentage that was given to {@link #training}, or else 0. */
-    public int trainingPercent() {
-        Matcher percent = PERCENT.matcher(reason);
-        return percent.lookingAt() ? Math.min(100, Integer.parseInt(percent.group(1))) : 0;
+    public static Participation training(int percent) {
+        return new Participation(ParticipationState.TRAINING, percent + " % done", percent);
     }
 
     public static Participation failed(ErrorCode code) {
         return new Participation(ParticipationState.FAILED, "gave up the run (" + code + ")");
-    }
-
-    /** The inverse of {@link #toString}; empty if the text names no state. */
-    public static Optional<Participation> parse(String text) {
-        String[] parts = text.split(SEPARATOR, 2);
-        return Arrays.stream(ParticipationState.values())
-                .filter(state -> state.label().equals(parts[0]))
-                .map(state -> new Participation(state, parts.length > 1 ? parts[1] : ""))
-                .findFirst();
     }
 
     public boolean is(ParticipationState other) {
@@ -76,9 +59,9 @@ public record Participation(ParticipationState state, String reason) {
         return next;
     }
 
-    /** Returns text such as {@code failed: gave up the run (ADG-306)}. A site's audit log stores this form. */
+    /** Returns text such as {@code failed: gave up the run (ADG-306)}. */
     @Override
     public String toString() {
-        return reason.isEmpty() ? state.label() : state.label() + SEPARATOR + reason;
+        return reason.isEmpty() ? state.label() : state.label() + ": " + reason;
     }
 }

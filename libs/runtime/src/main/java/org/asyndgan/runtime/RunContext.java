@@ -1,11 +1,9 @@
 package org.asyndgan.runtime;
 
 import java.nio.file.Path;
-import java.util.Optional;
 import org.asyndgan.kafka.Resources;
 import org.asyndgan.kafka.log.LinkSettings;
 import org.asyndgan.protocol.RunSettings;
-import org.asyndgan.protocol.SiteId;
 import org.asyndgan.runtime.setting.WorkerProperties;
 import org.asyndgan.runtime.telemetry.Telemetry;
 
@@ -13,7 +11,6 @@ import org.asyndgan.runtime.telemetry.Telemetry;
 public final class RunContext implements AutoCloseable {
 
     private final String kind;
-    private final Optional<SiteId> site;
     private final RunSettings run;
     private final LinkSettings link;
     private final WorkerProperties properties;
@@ -24,14 +21,12 @@ public final class RunContext implements AutoCloseable {
 
     RunContext(
             String kind,
-            Optional<SiteId> site,
             RunSettings run,
             LinkSettings link,
             WorkerProperties properties,
             Telemetry local,
             StopSignal stop) {
         this.kind = kind;
-        this.site = site;
         this.run = run;
         this.link = link;
         this.properties = properties;
@@ -49,8 +44,7 @@ public final class RunContext implements AutoCloseable {
 
     /** The worker's folder for this run; see {@link StateFolder#open}. */
     public Path state() {
-        String worker = site.map(name -> "site-" + name).orElse(kind);
-        return StateFolder.open(properties.stateOf(run, worker), run);
+        return StateFolder.open(properties.stateOf(run, kind), run);
     }
 
     /** Returns the telemetry for this run. */

@@ -11,12 +11,12 @@ public interface RunTask {
     /** Does one unit of work, or waits briefly for records. Returns the number of items processed, 0 if idle. */
     int pollOnce();
 
-    /** Whether the task is complete. Only a {@link RunSelector} can reopen a completed run. */
+    /** Whether the task is complete. */
     default boolean isDone() {
         return false;
     }
 
-    /** Called when the task is done or, at a site, when the run is over for that site. */
+    /** Called when the task is done or the {@link RunSelection} says that the run is. */
     default void finish() {}
 
     /** Called when the process shuts down before the task is done. */

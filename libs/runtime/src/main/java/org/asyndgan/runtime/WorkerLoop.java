@@ -28,9 +28,6 @@ final class WorkerLoop {
     private static final Duration MIN_PAUSE = Duration.ofMillis(250);
     private static final int MAX_DOUBLINGS = 6;
 
-    /** A site does not trust the centre, which can open any number of runs. */
-    private static final int MAX_RUNS_AT_SITE = 256;
-
     private static final EventType WAITS = EventType.warn("waits")
             .gauge("asyndgan.worker.waits", "waits")
             .health("has no connection: {because}", "brokers and registry");
@@ -42,7 +39,7 @@ final class WorkerLoop {
     private final WorkerProperties properties;
     private final StopSignal stop;
     private final LinkSettings link;
-    private final RunChoice choice;
+    private final RunSelection choice;
     private final Telemetry telemetry;
     private final ConnectionHealth connections;
     private int waits;
@@ -52,14 +49,14 @@ final class WorkerLoop {
             WorkerRole role,
             LinkSettings link,
             WorkerProperties properties,
-            RunChoice choice,
+            LatestRun latest,
             Telemetry telemetry,
             ConnectionHealth connections,
             StopSignal stop) {
         this.link = link;
         this.properties = properties;
         this.role = role;
-        this.choice = choice;
+        this.choice = role.selection().orElse(latest);
         this.telemetry = telemetry;
         this.connections = connections;
         this.stop = stop;
@@ -79,7 +76,7 @@ final class WorkerLoop {
 
     private void connectAndWork(String kind) {
         MDC.put("worker", kind);
-        role.site().ifPresent(site -> MDC.put("site", site.slug()));
+        role.logFields().forEach(MDC::put);
         connections.watch(link);
         while (shouldContinue()) {
             try {
@@ -109,8 +106,7 @@ final class WorkerLoop {
     }
 
     private void workOnRuns(String kind) {
-        try (RunCatalog catalog =
-                role.site().isPresent() ? new RunCatalog(link, MAX_RUNS_AT_SITE) : new RunCatalog(link)) {
+        try (RunCatalog catalog = choice.connect(link)) {
             String waitingFor = "";
             while (shouldContinue()) {
                 Optional<RunSettings> run = choice.select(catalog);
@@ -130,7 +126,7 @@ final class WorkerLoop {
     private void workOn(String kind, RunSettings run, RunCatalog catalog) {
         MDC.put("run", run.name());
         telemetry.event(OPENING).with("run", run.name()).emit();
-        try (RunContext context = new RunContext(kind, role.site(), run, link, properties, telemetry, stop)) {
+        try (RunContext context = new RunContext(kind, run, link, properties, telemetry, stop)) {
             RunTask task = role.open(context);
             while (!task.isDone() && !stop.isRequested() && choice.staysWith(run, catalog)) {
                 if (task.pollOnce() == 0) {

@@ -1,19 +1,14 @@
 package org.asyndgan.runtime;
 
+import java.util.Map;
 import java.util.Optional;
 import org.asyndgan.protocol.RunSettings;
-import org.asyndgan.protocol.SiteId;
 
 /** The behaviour of one kind of worker. By default it works on a single run: the named one, or else the latest. */
 public interface WorkerRole {
 
     /** Connects to a run and recovers the worker's state. Called again after each lost connection. */
     RunTask open(RunContext context);
-
-    /** The site that the worker serves. A site joins open runs one at a time, latest first. */
-    default Optional<SiteId> site() {
-        return Optional.empty();
-    }
 
     /** Whether nothing is left to do in a run that the generator has finished. Only a named run is then opened again. */
     default boolean hasCompleted(RunSettings run) {
@@ -25,9 +20,14 @@ public interface WorkerRole {
         return Optional.empty();
     }
 
-    /** The role's custom run selection, if any. It must apply the worker's conditions and named run itself. */
-    default Optional<RunSelector> selector() {
+    /** The role's own choice of runs, if any. It must apply the worker's conditions and named run itself. */
+    default Optional<RunSelection> selection() {
         return Optional.empty();
+    }
+
+    /** What every line of the worker's log states beside the kind of worker and the run. */
+    default Map<String, String> logFields() {
+        return Map.of();
     }
 
     /** Called on every connection, before a run is chosen. The generator creates its run here. */

@@ -28,7 +28,7 @@ public final class DenoiserTraining implements AutoCloseable {
     public static final String FOLDER = "denoiser";
 
     /** Begins the last part of a {@link #description}, if the guard or the grouping of pictures has restricted the training. */
-    public static final String CUT_SHORT = "The denoiser's training was cut short";
+    static final String CUT_SHORT = "The denoiser's training was cut short";
 
     private static final String MEANS = "means";
     private static final String RECONSTRUCTIONS = "reconstructions";
@@ -241,6 +241,12 @@ public final class DenoiserTraining implements AutoCloseable {
                         .orElse("")
                 + describeGuard()
                 + describeGrouping();
+    }
+
+    /** Says why the site uses no denoiser, or one whose training was cut short. */
+    public Optional<String> warning() {
+        String warning = verdict() == DenoiserVerdict.PASSED ? describeGuard() + describeGrouping() : description();
+        return Optional.of(warning.strip()).filter(text -> !text.isEmpty());
     }
 
     /** The other verdicts name their own remedy. */

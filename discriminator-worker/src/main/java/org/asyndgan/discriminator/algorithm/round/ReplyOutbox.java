@@ -36,7 +36,7 @@ public final class ReplyOutbox {
         if (reply.round() <= lastRound()) {
             throw new IllegalStateException("Round " + reply.round() + " has already been answered");
         }
-        ledger.requireConsent();
+        log.requireOpen();
         var saved = new SavedReply(
                 reply.round(),
                 reply.revision(),
@@ -48,7 +48,7 @@ public final class ReplyOutbox {
                 reply.update().map(update -> update.weights().toArray()).orElse(new float[0]);
         store.save(reply.round(), Snapshot.of(saved).with(Snapshot.WEIGHTS, () -> weights));
         ledger.record(reply);
-        log.send(reply, ledger::requireConsent);
+        log.send(reply, log::requireOpen);
     }
 
     /** Sends the latest reply again if the topic lacks it, but without weights if the site no longer sends any. */
@@ -58,7 +58,7 @@ public final class ReplyOutbox {
                     .filter(saved -> saved.state().round() == lastRound())
                     .map(saved -> restore(saved, sendsWeights))
                     .orElse(RoundReply.empty(lastRound(), 0).withSendsWeights(sendsWeights));
-            log.send(reply, ledger::requireConsent);
+            log.send(reply, log::requireOpen);
         }
     }
 
@@ -87,9 +87,6 @@ public final class ReplyOutbox {
 
         /** Records durably that a reply is about to leave, or throws. */
         void record(RoundReply reply);
-
-        /** Throws if someone has paused the site or declined the run. */
-        void requireConsent();
     }
 
     /** A reply without its weights. It has at most one score and one checksum, and 0 patients if it has no update. */

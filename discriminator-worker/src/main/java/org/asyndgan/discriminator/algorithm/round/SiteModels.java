@@ -14,9 +14,6 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.asyndgan.base.AtomicFile;
-import org.asyndgan.base.CodedException;
-import org.asyndgan.base.ErrorCode;
-import org.asyndgan.base.FileErrors;
 import org.asyndgan.base.LazyList;
 import org.asyndgan.base.PatientMinimum;
 import org.asyndgan.base.PrivateFiles;
@@ -43,59 +40,35 @@ import org.asyndgan.unet.dice.SegmentationScore;
 /** The folder with a site's U-Nets of one run, and their scores on its patients. I/O errors are thrown as ADG-511. Not thread-safe. */
 public final class SiteModels {
 
-    /** The text that gives the scores, and the command that predicts. */
-    public static final String SUMMARY = "README.txt";
-
-    /** Begins each line of the {@link #SUMMARY} that says that another U-Net is better than the final model. */
-    public static final String WORSE = "The final model is WORSE";
-
-    /** Begins each line of the {@link #SUMMARY} that names a class with wrong intensities. */
-    public static final String MISMATCH = "The data set is POOR for this site.";
-
-    private static final String INTENSITIES = "intensities.txt";
     private static final String IDENTITY = ".identity";
 
     private final RunSettings run;
     private final RoundData data;
     private final LabelLegend legend;
     private final Path folder;
-    private final Function<FinalScores, List<String>> summarise;
+    private final ModelTexts texts;
     private final Map<String, List<PatientScore>> testScores = new HashMap<>();
 
-    /**
-     * Creates no file yet.
-     *
-     * @param summarise gives the lines of the {@link #SUMMARY}
-     */
-    public SiteModels(
-            RunSettings run,
-            RoundData data,
-            LabelLegend legend,
-            Path folder,
-            Function<FinalScores, List<String>> summarise) {
+    /** Creates no file yet. */
+    public SiteModels(RunSettings run, RoundData data, LabelLegend legend, Path folder) {
         this.legend = legend;
         this.run = run;
         this.data = data;
         this.folder = folder;
-        this.summarise = summarise;
+        this.texts = new ModelTexts(folder);
     }
 
     /**
      * Keeps the final model at a site that cannot read its images. The label values are those of its own U-Net, if any.
      *
-     * @return the lines of the {@link #SUMMARY}
+     * @return the lines of the summary
      */
-    public static List<String> keepUnscored(
-            RunSettings run,
-            String runHash,
-            Path folder,
-            RoundNetwork network,
-            Function<FinalScores, List<String>> summarise) {
-        var models = new SiteModels(run, RoundData.NONE, LabelLegend.of(run.classTable()), folder, summarise);
+    public static List<String> keepUnscored(RunSettings run, String runHash, Path folder, RoundNetwork network) {
+        var models = new SiteModels(run, RoundData.NONE, LabelLegend.of(run.classTable()), folder);
         models.claim(runHash);
         LabelLegend legend = models.ownLegend().orElse(models.legend);
-        new SiteModels(run, RoundData.NONE, legend, folder, summarise).keepFinal(network);
-        return models.summary();
+        new SiteModels(run, RoundData.NONE, legend, folder).keepFinal(network);
+        return models.texts.summary();
     }
 
     private Optional<LabelLegend> ownLegend() {
@@ -104,7 +77,7 @@ public final class SiteModels {
                     ? NetworkFile.read(folder.resolve(ModelFiles.OWN)).find(LabelLegend.METADATA, LabelLegend.class)
                     : Optional.empty();
         } catch (IOException e) {
-            throw unusable(e);
+            throw texts.unusable(e);
         }
     }
 
@@ -123,7 +96,7 @@ public final class SiteModels {
                 Files.move(folder, folder.resolveSibling(folder.getFileName() + "." + UUID.randomUUID()));
             }
         } catch (IOException e) {
-            throw unusable(e);
+            throw texts.unusable(e);
         }
         write(IDENTITY, file -> Files.writeString(file, identity));
     }
@@ -151,7 +124,7 @@ public final class SiteModels {
         return publishable(ModelFiles.NETWORK, file -> score(file, data.withBorrowed()), /* isOptimistic= */ true);
     }
 
-    /** Compares the data set's intensities with the real ones, keeps the {@link #intensities}, and returns what may leave the site. */
+    /** Compares the data set's intensities with the real ones, keeps the findings, and returns what may leave the site. */
     public IntensityVerdict compare(SyntheticMedians synthetic) {
         if (synthetic.medians().isEmpty()) {
             return IntensityVerdict.UNCHECKED;
@@ -166,16 +139,13 @@ public final class SiteModels {
                 List.of("The centre's medians of the synthetic intensities show no clear mismatch with this site's.");
             case MISMATCH ->
                 comparison.mismatches().stream()
-                        .map(line -> MISMATCH + " " + line)
+                        .map(line -> "The data set is POOR for this site. " + line)
                         .toList();
         };
-        write(INTENSITIES, file -> Files.write(file, lines));
+        boolean isMismatch = comparison.verdict() == IntensityVerdict.MISMATCH;
+        write(ModelTexts.MISMATCHES, file -> Files.write(file, isMismatch ? lines : List.of()));
+        write(ModelTexts.INTENSITIES, file -> Files.write(file, lines));
         return Migrations.reportsIntensities(run.format()) ? comparison.verdict() : IntensityVerdict.UNCHECKED;
-    }
-
-    /** What the comparison of the intensities has found, with real values; empty before the validation. */
-    public List<String> intensities() {
-        return linesOf(INTENSITIES);
     }
 
     /** Keeps the final model, and returns the score that may leave the site. It may have seen the borrowed patients, so they do not count. */
@@ -187,8 +157,10 @@ public final class SiteModels {
         boolean hasImages = !data.equals(RoundData.NONE);
         int borrowed = data.borrowed().size();
         var result = new FinalScores(run.name(), folder, network.updates() > 0, hasImages, borrowed, scores);
-        List<String> summary = LazyList.concat(List.of(summarise.apply(result), intensities()));
-        write(SUMMARY, file -> Files.write(file, summary));
+        var summary = new ModelSummary(result);
+        List<String> lines = LazyList.concat(List.of(summary.lines(), texts.intensities()));
+        write(ModelTexts.WARNINGS, file -> Files.write(file, summary.warnings()));
+        write(ModelTexts.SUMMARY, file -> Files.write(file, lines));
         return publishable(ModelFiles.FINAL, this::testScore, /* isOptimistic= */ false);
     }
 
@@ -220,19 +192,6 @@ public final class SiteModels {
                 .toList();
     }
 
-    /** The lines of the {@link #SUMMARY}; empty before the final model has arrived. */
-    public List<String> summary() {
-        return linesOf(SUMMARY);
-    }
-
-    private List<String> linesOf(String file) {
-        try {
-            return has(file) ? Files.readAllLines(folder.resolve(file)) : List.of();
-        } catch (IOException e) {
-            throw unusable(e);
-        }
-    }
-
     private List<PatientScore> testScore(String file) {
         return testScores.computeIfAbsent(file, name -> score(name, data.cases()));
     }
@@ -247,7 +206,7 @@ public final class SiteModels {
                     .patients()
                     .get(cases.name());
         } catch (IOException e) {
-            throw unusable(e);
+            throw texts.unusable(e);
         }
     }
 
@@ -275,15 +234,7 @@ public final class SiteModels {
         try {
             PrivateFiles.write(PrivateFiles.createFolder(folder).resolve(name), writing);
         } catch (IOException e) {
-            throw unusable(e);
+            throw texts.unusable(e);
         }
-    }
-
-    private CodedException unusable(IOException cause) {
-        return new CodedException(
-                ErrorCode.STATE_FOLDER_UNUSABLE,
-                "The U-Nets in " + folder + " cannot be written or read: " + FileErrors.reason(cause)
-                        + ". Free disk space or fix the folder's permissions, and restart the worker.",
-                cause);
     }
 }

@@ -179,12 +179,23 @@ public final class SiteRounds implements AutoCloseable {
         return replies.lastRound() == run.finalRound();
     }
 
-    /** Says what the site is doing, such as "fine-tuning, round 2 of 5". */
-    public String activity() {
+    public Activity activity() {
         if (own.isPresent()) {
-            return "training its own U-Net";
+            return new Activity(
+                    "training its own U-Net",
+                    own.get().steps(),
+                    run.segmentation().steps());
         }
-        return pending().map(network -> describe(network.round())).orElse("waiting for the trainer");
+        if (pending().isEmpty()) {
+            return Activity.of("waiting for the trainer");
+        }
+        int round = pending().get().round();
+        return tuning.filter(local -> local.round() == round && round != RoundNetwork.VALIDATION)
+                .map(local -> new Activity(
+                        describe(round),
+                        local.training().steps(),
+                        RoundSchedule.of(run).steps()))
+                .orElseGet(() -> Activity.of(describe(round)));
     }
 
     private String describe(int round) {

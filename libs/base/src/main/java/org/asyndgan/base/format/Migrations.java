@@ -119,6 +119,23 @@ public final class Migrations {
                         .toList();
     }
 
+    /** The details of a worker's entry in an audit log that has none, as format 3 writes them. */
+    public static Map<String, String> auditDetails(String type, String text) {
+        return switch (type) {
+            case "STATE" -> AuditSentences.stage(text);
+            case "PAUSED" -> AuditSentences.pause(text);
+            case "DENOISER" -> AuditSentences.denoiser(text);
+            default -> Map.of();
+        };
+    }
+
+    /** The warnings among the lines of a model's summary. Format 3 also stores them by themselves. */
+    public static List<String> modelWarnings(List<String> summary) {
+        return summary.stream()
+                .filter(line -> line.startsWith("The final model is WORSE"))
+                .toList();
+    }
+
     /** Returns the fields of a site's profile, without its format. */
     public static JsonNode profile(Object source, JsonNode stored) {
         boolean isFormat1 = !stored.has(StoredFormat.FIELD)

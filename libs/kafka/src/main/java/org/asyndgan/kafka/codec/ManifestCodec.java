@@ -20,7 +20,8 @@ record ManifestCodec(SiteId site) implements Codec<SiteManifest, ManifestMessage
                 manifest.images(),
                 manifest.masks(),
                 CopyCheckField.valueOf(manifest.copyCheck().name()),
-                manifest.hasDenoiser());
+                manifest.hasDenoiser(),
+                manifest.participation().trainingPercent());
     }
 
     @Override
@@ -28,7 +29,10 @@ record ManifestCodec(SiteId site) implements Codec<SiteManifest, ManifestMessage
         return new SiteManifest(
                 site,
                 Fields.name("session", message.getSession()),
-                new Participation(ParticipationState.valueOf(message.getState().name()), message.getReason()),
+                new Participation(
+                        ParticipationState.valueOf(message.getState().name()),
+                        message.getReason(),
+                        message.getTrainingPercent()),
                 message.getImages(),
                 message.getMasks(),
                 CopyCheckStatus.valueOf(message.getCopyCheck().name()),

@@ -23,6 +23,9 @@ public interface SiteOutbox {
      */
     void present(SiteManifest manifest);
 
+    /** Throws if an answer could not leave now, so that the caller need not record one that stays. */
+    default void requireOpen() {}
+
     /** The position stored in the site's last answer; 0 if the log holds no answer. */
     long answered();
 

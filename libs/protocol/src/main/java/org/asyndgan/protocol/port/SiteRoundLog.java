@@ -14,6 +14,9 @@ public interface SiteRoundLog {
     /** The round of the last reply in the site's topic; -1 if there is none. */
     int lastReply();
 
+    /** Throws if a reply could not leave now, so that the caller need not record one that stays. */
+    default void requireOpen() {}
+
     /** Sends a reply. {@code check} runs before it leaves and while the broker is slow, and may throw to abort. */
     void send(RoundReply reply, Runnable check);
 }

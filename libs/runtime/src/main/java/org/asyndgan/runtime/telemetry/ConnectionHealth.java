@@ -8,10 +8,13 @@ import io.micronaut.management.health.indicator.HealthResult;
 import jakarta.annotation.PreDestroy;
 import jakarta.inject.Singleton;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.kafka.ClientCertificate;
 import org.asyndgan.kafka.link.Connectivity;
@@ -33,7 +36,7 @@ public final class ConnectionHealth implements HealthIndicator {
     private final MeterRegistry meters;
     private Connectivity connectivity;
 
-    ConnectionHealth(MeterRegistry meters) {
+    public ConnectionHealth(MeterRegistry meters) {
         this.meters = meters;
     }
 
@@ -54,6 +57,13 @@ public final class ConnectionHealth implements HealthIndicator {
     @Override
     public Publisher<HealthResult> getResult() {
         return Flux.just(broker.result, registry.result);
+    }
+
+    /** Says why the brokers or the registry cannot be reached; empty if both can. */
+    public List<String> problems() {
+        return Stream.of(broker, registry)
+                .flatMap(probe -> probe.lasting.stream())
+                .toList();
     }
 
     private void poll(LinkSettings link) {
@@ -86,6 +96,7 @@ public final class ConnectionHealth implements HealthIndicator {
         private final String name;
         private int failures;
         volatile HealthResult result;
+        volatile Optional<String> lasting = Optional.empty();
 
         Probe(String name) {
             this.name = name;
@@ -101,12 +112,14 @@ public final class ConnectionHealth implements HealthIndicator {
                     LOG.atInfo().addKeyValue("endpoint", name).log("Reconnected");
                 }
                 failures = 0;
+                lasting = Optional.empty();
             } catch (RuntimeException e) {
                 String problem = e instanceof CodedException ? e.getMessage() : e.toString();
                 result = HealthResult.builder(name, HealthStatus.DOWN)
                         .details(Map.of("problem", problem))
                         .build();
                 if (++failures == FAILURES_TO_LOG) {
+                    lasting = Optional.of(problem);
                     LOG.atWarn()
                             .addKeyValue("endpoint", name)
                             .addKeyValue("problem", problem)

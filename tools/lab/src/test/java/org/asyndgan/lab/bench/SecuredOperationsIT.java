@@ -26,6 +26,7 @@ import org.asyndgan.cli.Asyndgan;
 import org.asyndgan.cli.progress.LogFile;
 import org.asyndgan.discriminator.approval.AuditLog;
 import org.asyndgan.discriminator.approval.SiteDecisions;
+import org.asyndgan.discriminator.status.SiteStatus;
 import org.asyndgan.federation.Kit;
 import org.asyndgan.federation.SecuredStack;
 import org.asyndgan.fixture.TinySites;
@@ -131,7 +132,7 @@ class SecuredOperationsIT extends AppenderBase<ILoggingEvent> {
 
         var trainer = work("segmenter", "segmenter", Map.of("asyndgan.segmenter.round-minutes", 1));
 
-        until(() -> staff(WEST).review("pilot").state().contains("ADG-452"));
+        until(() -> new SiteStatus(staff(WEST).log()).of("pilot").state().contains("ADG-452"));
         return trainer;
     }
 
@@ -177,7 +178,7 @@ class SecuredOperationsIT extends AppenderBase<ILoggingEvent> {
 
     private void anApprovalWarnsOfAnOutstandingModel() {
         assertThat(approve(WEST, "second")).doesNotContain("final model");
-        until(() -> staff(WEST).review("second").state().equals("joined"));
+        until(() -> new SiteStatus(staff(WEST).log()).of("second").state().equals("taking part"));
 
         RunAdmin.open(stack.link("generator"), PILOT.with("name", "third"), List.of(WEST));
 

@@ -1,12 +1,10 @@
-package org.asyndgan.discriminator.worker;
+package org.asyndgan.discriminator.algorithm.round;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import org.asyndgan.base.PatientMinimum;
-import org.asyndgan.discriminator.algorithm.round.FinalScores;
-import org.asyndgan.discriminator.algorithm.round.SiteModels;
 import org.asyndgan.unet.ModelFiles;
 import org.asyndgan.unet.dice.Estimate;
 import org.asyndgan.unet.dice.PatientBootstrap;
@@ -19,28 +17,35 @@ record ModelSummary(FinalScores scores) {
             new Model(ModelFiles.NETWORK, "the U-Net from synthetic images only"),
             new Model(ModelFiles.OWN, "the U-Net from this site's own images"));
 
-    static List<String> linesOf(FinalScores scores) {
-        return new ModelSummary(scores).lines();
-    }
-
-    private List<String> lines() {
+    List<String> lines() {
         List<String> lines = new ArrayList<>();
         lines.add("The final model of run " + scores.run() + " is in " + scores.folder() + ". The centre says that "
                 + (scores.isFineTuned()
                         ? "sites have fine-tuned it (FedAvg from a synthetic start)."
                         : "no site has fine-tuned it, so it has seen only synthetic images."));
-        List<Model> scored = MODELS.stream()
-                .filter(model -> scores.byFile().containsKey(model.file()))
-                .toList();
+        List<Model> scored = scored();
         String obstacle = scores.hasImages()
                 ? "the site has no test patient with foreground."
                 : "approved files are missing or have changed. `asyndgan evaluate` scores it on the files as they are now.";
         lines.addAll(scored.isEmpty() ? List.of("It has NO SCORE here, because " + obstacle) : scoreLines(scored));
         lines.add("To segment new scans with the final model: " + command(MODELS.get(0)));
-        for (Model other : scored) {
+        lines.addAll(warnings());
+        return lines;
+    }
+
+    private List<Model> scored() {
+        return MODELS.stream()
+                .filter(model -> scores.byFile().containsKey(model.file()))
+                .toList();
+    }
+
+    /** One line for each U-Net that is better than the final model. */
+    List<String> warnings() {
+        List<String> lines = new ArrayList<>();
+        for (Model other : scored()) {
             Estimate gain = dice(MODELS.get(0)).minus(dice(other)).estimate();
             if (gain.showsLoss()) {
-                lines.add(SiteModels.WORSE + " on the site's test patients than " + other.label()
+                lines.add("The final model is WORSE on the site's test patients than " + other.label()
                         + ". The difference in Dice is " + gain.text(3)
                         + (gain.hasInterval() ? "" : ", which may be chance with so few patients")
                         + ". Adapt the final model with `asyndgan evaluate`, or use the other U-Net: "

@@ -27,6 +27,13 @@ import org.asyndgan.discriminator.approval.AuditLog;
 import org.asyndgan.discriminator.approval.MaskExamples;
 import org.asyndgan.discriminator.approval.SiteDecisions;
 import org.asyndgan.discriminator.approval.SiteHistory;
+import org.asyndgan.discriminator.stage.Facts;
+import org.asyndgan.discriminator.stage.Obstacle;
+import org.asyndgan.discriminator.stage.Pause;
+import org.asyndgan.discriminator.stage.SiteStage;
+import org.asyndgan.discriminator.status.DeclineEffect;
+import org.asyndgan.discriminator.status.RunOverview;
+import org.asyndgan.discriminator.status.SiteStatus;
 import org.asyndgan.discriminator.worker.PolicyProperties.Approval;
 import org.asyndgan.fixture.UnpaddedMasks;
 import org.asyndgan.imaging.image.LabelMap;
@@ -41,7 +48,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Decisions are made through another {@link AuditLog} on the same file, as the command makes them. */
-class SiteRunsTest implements ReviewedRuns.Reviewer, Announcer.Manifests {
+class SiteDriverTest implements ReviewedRuns.Reviewer, Announcer.Manifests {
 
     private static final RunSettings OLD = RunSettings.DEFAULT.with(Map.of("name", "old", "segmentation.rounds", 0));
     private static final RunSettings WITH_ROUNDS = OLD.with("segmentation.rounds", 5);
@@ -71,11 +78,11 @@ class SiteRunsTest implements ReviewedRuns.Reviewer, Announcer.Manifests {
     @Test
     void aFinishedRunStaysOpenUntilItsRoundsAreOverEvenAfterARestart() {
         joined(WITH_ROUNDS);
-        SiteRuns runs = start(Approval.MANUAL);
+        SiteDriver runs = start(Approval.MANUAL);
 
         assertThat(runs.finished(Set.of("old"))).isEmpty();
         assertThat(runs.select(List.of(WITH_ROUNDS))).contains(WITH_ROUNDS);
-        assertThat(runs.isInRounds(WITH_ROUNDS)).isTrue();
+        assertThat(runs.activate(WITH_ROUNDS)).isEqualTo(new SiteStage.Rounds());
 
         runs.endRounds(WITH_ROUNDS);
         assertThat(runs.finished(Set.of("old"))).containsExactly("old");
@@ -102,16 +109,16 @@ class SiteRunsTest implements ReviewedRuns.Reviewer, Announcer.Manifests {
 
     @Test
     void theRoundsOfAnOlderRunComeBeforeANewerRunWhoseCentreWaits() {
-        SiteRuns runs = joined(WITH_ROUNDS);
+        SiteDriver runs = joined(WITH_ROUNDS);
         runs.finished(Set.of("old"));
         runs.select(List.of(NEW, WITH_ROUNDS));
 
         approve(NEW);
 
         assertThat(runs.select(List.of(NEW, WITH_ROUNDS))).contains(WITH_ROUNDS);
-        assertThat(runs.target()).isEqualTo(Participation.JOINED);
+        assertThat(runs.stage().participation()).isEqualTo(Participation.JOINED);
         assertThat(published).endsWith("new training: first finishes the rounds of another run");
-        assertThat(person().review("new").state()).contains("rounds of another run");
+        assertThat(status("new").state()).contains("rounds of another run");
         runs.endRounds(WITH_ROUNDS);
         runs.deactivate();
         runs.finished(Set.of("old"));
@@ -120,25 +127,25 @@ class SiteRunsTest implements ReviewedRuns.Reviewer, Announcer.Manifests {
 
     @Test
     void aSiteInANewerRunReturnsToAnOlderOneAsSoonAsItsRoundsBegin() {
-        SiteRuns runs = joined(WITH_ROUNDS);
+        SiteDriver runs = joined(WITH_ROUNDS);
         List<RunSettings> open = List.of(NEW, WITH_ROUNDS);
         runs.select(open);
         approve(NEW);
         assertThat(runs.select(open)).contains(NEW);
         runs.deactivate();
         runs.activate(runs.select(open).orElseThrow());
-        runs.changing(NEW, Participation.JOINED);
+        join(runs);
         assertThat(runs.select(open)).contains(NEW);
 
         runs.finished(Set.of("old"));
 
         assertThat(runs.select(open)).contains(WITH_ROUNDS);
-        assertThat(runs.target()).hasToString("left: first finishes the rounds of another run");
+        assertThat(runs.stage().participation()).hasToString("left: first finishes the rounds of another run");
     }
 
     @Test
     void keepsImagesOnlyWhileSomeRunMayNeedThem() {
-        SiteRuns runs = joined(OLD);
+        SiteDriver runs = joined(OLD);
         runs.select(List.of(NEW, OLD));
         runs.deactivate();
         runs.finished(Set.of("old"));
@@ -159,7 +166,7 @@ class SiteRunsTest implements ReviewedRuns.Reviewer, Announcer.Manifests {
 
     @Test
     void discardsImagesWhenTheTaskOfTheLastRunIsClosedOrElseAtTheNextStart() {
-        SiteRuns runs = joined(OLD);
+        SiteDriver runs = joined(OLD);
         finish(runs, OLD);
         assertThat(isCached).as("while the task is open").isTrue();
         runs.deactivate();
@@ -174,7 +181,7 @@ class SiteRunsTest implements ReviewedRuns.Reviewer, Announcer.Manifests {
 
     @Test
     void aSiteWithChangedFilesStoresTheModelOnceAndLaterClosesTheRun() {
-        SiteRuns runs = inRoundsWithChangedFiles();
+        SiteDriver runs = inRoundsWithChangedFiles();
         selectAfter(Duration.ZERO, runs);
 
         isModelPublished = true;
@@ -193,7 +200,7 @@ class SiteRunsTest implements ReviewedRuns.Reviewer, Announcer.Manifests {
         joined(WITH_ROUNDS);
         hasChangedFiles = true;
         isModelPublished = true;
-        SiteRuns runs = start(Approval.MANUAL, Optional.of("old"));
+        SiteDriver runs = start(Approval.MANUAL, Optional.of("old"));
         runs.finished(Set.of("old"));
 
         selectAfter(Duration.ZERO, runs);
@@ -204,7 +211,7 @@ class SiteRunsTest implements ReviewedRuns.Reviewer, Announcer.Manifests {
 
     @Test
     void aSiteThatAPersonHasPausedStoresNoModel() {
-        SiteRuns runs = inRoundsWithChangedFiles();
+        SiteDriver runs = inRoundsWithChangedFiles();
         isModelPublished = true;
         decide(AuditEvent.PAUSED);
 
@@ -213,22 +220,22 @@ class SiteRunsTest implements ReviewedRuns.Reviewer, Announcer.Manifests {
         assertThat(storedModels).isZero();
     }
 
-    private SiteRuns inRoundsWithChangedFiles() {
+    private SiteDriver inRoundsWithChangedFiles() {
         joined(WITH_ROUNDS);
         hasChangedFiles = true;
-        SiteRuns runs = start(Approval.MANUAL);
+        SiteDriver runs = start(Approval.MANUAL);
         runs.finished(Set.of("old"));
         return runs;
     }
 
-    private void selectAfter(Duration wait, SiteRuns runs) {
+    private void selectAfter(Duration wait, SiteDriver runs) {
         now = now.plus(wait);
         assertThat(runs.select(List.of(WITH_ROUNDS))).isEmpty();
     }
 
     @Test
     void theReviewOfAnotherRunWarnsUntilTheModelHasArrived() {
-        SiteRuns runs = joined(WITH_ROUNDS);
+        SiteDriver runs = joined(WITH_ROUNDS);
         runs.select(List.of(NEW, WITH_ROUNDS));
 
         assertThat(person().review("new").warnings()).singleElement().asString().contains("model of run old");
@@ -239,7 +246,7 @@ class SiteRunsTest implements ReviewedRuns.Reviewer, Announcer.Manifests {
 
     @Test
     void aRunThatHasFinishedWithoutTheSiteIsExplainedWhetherOrNotItWasReviewed() {
-        SiteRuns runs = joined(OLD);
+        SiteDriver runs = joined(OLD);
         runs.select(List.of(NEW, OLD));
 
         runs.finished(Set.of("old", "new", "unseen"));
@@ -252,8 +259,45 @@ class SiteRunsTest implements ReviewedRuns.Reviewer, Announcer.Manifests {
     }
 
     @Test
+    void aReviewFromBeforeADeclineCannotApprove() {
+        start(Approval.MANUAL).select(List.of(OLD));
+        String shown = person().review("old").sha256();
+        person().decline("old", "Ben", "");
+
+        assertThatThrownBy(() -> person().approve("old", shown, "Ada")).hasMessageContainingAll("declined", "ADG-437");
+        approve(OLD);
+        assertThat(start(Approval.MANUAL).select(List.of(OLD))).contains(OLD);
+    }
+
+    @Test
+    void theRecordsSayWhatADeclineCanStillPrevent() {
+        start(Approval.MANUAL).select(List.of(WITH_ROUNDS));
+        assertThat(status("old").declineEffect()).isEqualTo(DeclineEffect.NOTHING_LEAVES);
+        SiteDriver runs = joined(WITH_ROUNDS);
+        assertThat(status("old").declineEffect()).isEqualTo(DeclineEffect.WITHDRAWS);
+        decide(AuditEvent.PAUSED);
+        runs.finished(Set.of("old"));
+        assertThat(status("old").declineEffect()).isEqualTo(DeclineEffect.TOO_LATE);
+
+        person().decline("old", "Ada", "");
+        runs.finished(Set.of("old"));
+
+        assertThat(status("old").state()).startsWith("declined").contains("Contact the centre");
+        assertThat(status("old").needsPerson()).isFalse();
+    }
+
+    @Test
+    void anUndecidedRunNeedsAPersonAlsoWhileTheSiteIsPaused() {
+        decide(AuditEvent.PAUSED);
+        start(Approval.MANUAL).select(List.of(OLD));
+
+        assertThat(status("old").state()).isEqualTo("paused: the run also awaits approval");
+        assertThat(status("old").needsPerson()).isTrue();
+    }
+
+    @Test
     void aSiteThatNeverJoinedHasNoRounds() {
-        SiteRuns runs = start(Approval.MANUAL);
+        SiteDriver runs = start(Approval.MANUAL);
         runs.select(List.of(WITH_ROUNDS));
         approve(WITH_ROUNDS);
 
@@ -262,25 +306,25 @@ class SiteRunsTest implements ReviewedRuns.Reviewer, Announcer.Manifests {
 
     @Test
     void aDeclineEndsTheRoundsBeforeAnythingMoreIsSent() {
-        SiteRuns runs = joined(WITH_ROUNDS);
+        SiteDriver runs = joined(WITH_ROUNDS);
         runs.finished(Set.of("old"));
 
         person().decline("old", "Ada", "");
 
-        assertThatThrownBy(runs::sending).isInstanceOf(ConsentEndedException.class);
+        assertThatThrownBy(() -> send(runs)).isInstanceOf(ConsentGate.Shut.class);
         assertThat(runs.finished(Set.of("old"))).containsExactly("old");
     }
 
     @Test
     void aNewerRunTakesTheSiteOnlyOnceItIsApproved() {
-        SiteRuns runs = joined(OLD);
+        SiteDriver runs = joined(OLD);
 
         assertThat(runs.select(List.of(NEW, OLD))).contains(OLD);
         assertThat(person().review("new").differences()).containsExactly("steps: 10000 -> 20");
         approve(NEW);
 
         assertThat(runs.select(List.of(NEW, OLD))).contains(NEW);
-        assertThat(runs.target().state()).isEqualTo(ParticipationState.LEFT);
+        assertThat(runs.stage().participation().state()).isEqualTo(ParticipationState.LEFT);
         assertThat(published).containsExactly("old awaiting approval", "new awaiting approval");
     }
 
@@ -311,14 +355,14 @@ class SiteRunsTest implements ReviewedRuns.Reviewer, Announcer.Manifests {
         hasPublishedDecline = true;
         approve(OLD);
 
-        SiteRuns runs = start(Approval.MANUAL);
+        SiteDriver runs = start(Approval.MANUAL);
         assertThat(runs.select(List.of(OLD))).contains(OLD);
         runs.activate(OLD);
-        runs.changing(OLD, Participation.JOINED);
+        join(runs);
 
         // The site has joined again, so a decline on the brokers is now a second one.
         assertThat(start(Approval.MANUAL).select(List.of(OLD))).isEmpty();
-        assertThat(published).endsWith("old " + RunFacts.DECLINED_BY_PERSON);
+        assertThat(published).endsWith("old " + Announcer.DECLINED_BY_PERSON);
     }
 
     @Test
@@ -345,7 +389,7 @@ class SiteRunsTest implements ReviewedRuns.Reviewer, Announcer.Manifests {
 
     @Test
     void aWithdrawalIsSentAgainUntilTheBrokersAcceptIt() {
-        SiteRuns runs = joined(OLD);
+        SiteDriver runs = joined(OLD);
         runs.deactivate();
         person().decline("old", "Ada", "");
         rejectsManifests = true;
@@ -355,40 +399,40 @@ class SiteRunsTest implements ReviewedRuns.Reviewer, Announcer.Manifests {
         now = now.plusSeconds(5);
         runs.select(List.of(OLD));
 
-        assertThat(published).endsWith("old " + RunFacts.DECLINED_BY_PERSON);
+        assertThat(published).endsWith("old " + Announcer.DECLINED_BY_PERSON);
     }
 
     @Test
     void aDeclineOfAJoinedRunReportsThatTheCentreDoesNotKnowIt() {
-        SiteRuns runs = joined(OLD);
+        SiteDriver runs = joined(OLD);
         runs.select(List.of(NEW, OLD));
 
         person().decline("old", "Ada", "");
         person().decline("new", "Ada", "");
 
-        assertThat(person().review("old").state()).contains("not been told yet", "worker");
-        assertThat(person().review("new").state()).doesNotContain("told");
-        runs.changing(OLD, RunFacts.DECLINED_BY_PERSON);
-        assertThat(person().review("old").state()).contains("not been told yet");
+        assertThat(status("old").state()).contains("not been told yet", "worker");
+        assertThat(status("new").state()).doesNotContain("told");
+        runs.leave(Announcer.DECLINED_BY_PERSON);
+        assertThat(status("old").state()).contains("not been told yet");
         finish(runs, OLD);
-        assertThat(person().review("old").state()).contains("closed", "was not told", "Contact the centre");
+        assertThat(status("old").state()).contains("declined", "was not told", "Contact the centre");
     }
 
     @Test
     void everyDeclineAfterJoiningIsUndeliveredUntilItIsPublished() {
-        SiteRuns runs = joined(OLD);
+        SiteDriver runs = joined(OLD);
         person().decline("old", "Ada", "");
         runs.select(List.of(OLD));
-        runs.changing(OLD, runs.target());
+        runs.leave(runs.stage().participation());
         runs.deactivate();
         runs.select(List.of(OLD));
-        assertThat(person().review("old").state()).isEqualTo(RunFacts.DECLINED_BY_PERSON.toString());
+        assertThat(status("old").state()).isEqualTo("declined");
 
         joined(OLD);
         person().decline("old", "Ada", "");
-        assertThat(person().review("old").state()).contains("not been told yet");
+        assertThat(status("old").state()).contains("not been told yet");
         start(Approval.MANUAL).select(List.of(OLD));
-        assertThat(person().review("old").state()).isEqualTo(RunFacts.DECLINED_BY_PERSON.toString());
+        assertThat(status("old").state()).isEqualTo("declined");
     }
 
     @Test
@@ -403,20 +447,20 @@ class SiteRunsTest implements ReviewedRuns.Reviewer, Announcer.Manifests {
 
     @Test
     void doesNotJoinIfTheDataChangesBetweenApprovalAndJoining() {
-        SiteRuns runs = start(Approval.MANUAL);
+        SiteDriver runs = start(Approval.MANUAL);
         runs.select(List.of(OLD));
         approve(OLD);
         assertThat(runs.select(List.of(OLD))).contains(OLD);
 
         terms = Map.of("data.images", "11");
 
-        assertThat(runs.activate(OLD)).isFalse();
+        assertThat(runs.activate(OLD)).isEqualTo(new SiteStage.Awaiting());
         assertThat(runs.select(List.of(OLD))).isEmpty();
     }
 
     @Test
     void anAutomaticApprovalYieldsToAPersonAndEndsWithItsPolicy() {
-        SiteRuns runs = start(Approval.AUTOMATIC);
+        SiteDriver runs = start(Approval.AUTOMATIC);
         assertThat(runs.select(List.of(MISFIT, NEW, OLD))).contains(NEW);
         assertThat(start(Approval.MANUAL).select(List.of(MISFIT, NEW, OLD))).isEmpty();
         person().decline("new", "Ada", "too long");
@@ -432,14 +476,14 @@ class SiteRunsTest implements ReviewedRuns.Reviewer, Announcer.Manifests {
 
     @Test
     void aPauseOfTheLoopHoldsForAllRunsAndAfterARestartUntilAPersonResumes() {
-        SiteRuns runs = joined(OLD);
-        var pause = new Participation(ParticipationState.PAUSED, "a check has failed");
+        SiteDriver runs = joined(OLD);
+        var pause = Participation.LOG_CONTRADICTED;
 
-        runs.changing(OLD, pause);
+        runs.leave(pause);
         assertThat(runs.select(List.of(OLD))).isEmpty();
-        assertThat(runs.target()).isEqualTo(pause);
+        assertThat(runs.stage().participation()).isEqualTo(pause);
 
-        SiteRuns restarted = start(Approval.AUTOMATIC);
+        SiteDriver restarted = start(Approval.AUTOMATIC);
         assertThat(restarted.select(List.of(NEW, OLD))).isEmpty();
         assertThat(published).endsWith("new " + pause, "old " + pause);
 
@@ -449,9 +493,9 @@ class SiteRunsTest implements ReviewedRuns.Reviewer, Announcer.Manifests {
 
     @Test
     void aShutdownEndsThisWorkerAndPausesTheNext() {
-        SiteRuns runs = joined(OLD);
+        SiteDriver runs = joined(OLD);
         person().log().append(AuditEntry.of(AuditEvent.SHUT_DOWN, "Ada", ""));
-        SiteRuns next = start(Approval.MANUAL);
+        SiteDriver next = start(Approval.MANUAL);
 
         assertThat(runs.select(List.of(OLD))).isEmpty();
         assertThat(next.select(List.of(OLD))).isEmpty();
@@ -461,10 +505,10 @@ class SiteRunsTest implements ReviewedRuns.Reviewer, Announcer.Manifests {
 
     @Test
     void tellsTheCentreOnlyTheCodeOfAFailureAndAgainAfterAReconnection() {
-        SiteRuns runs = joined(OLD);
+        SiteDriver runs = joined(OLD);
         published.clear();
 
-        runs.giveUp(OLD, new CodedException(ErrorCode.OTHER_TRAINING, "/srv/ward-3 is of other images."));
+        runs.fail(new CodedException(ErrorCode.OTHER_TRAINING, "/srv/ward-3 is of other images."));
         runs.deactivate();
         runs.reconnected();
 
@@ -480,7 +524,7 @@ class SiteRunsTest implements ReviewedRuns.Reviewer, Announcer.Manifests {
         decide(AuditEvent.RESUMED);
         Path file = person().log().file();
         Files.writeString(file, Files.readString(file).replace("DECLINED", "DECLINEE"));
-        SiteRuns runs = start(approval);
+        SiteDriver runs = start(approval);
 
         assertThat(runs.select(List.of(NEW, OLD))).isEmpty();
         assertThat(published).last().asString().contains("paused", "ADG-434", "ALARM");
@@ -497,18 +541,18 @@ class SiteRunsTest implements ReviewedRuns.Reviewer, Announcer.Manifests {
 
     @Test
     void aLineThatCannotBeReadStopsTheNextAnswer() throws IOException {
-        SiteRuns runs = joined(OLD);
-        runs.sending();
+        SiteDriver runs = joined(OLD);
+        send(runs);
 
         Files.writeString(person().log().file(), "{\"at\":\"20", StandardOpenOption.APPEND);
 
-        assertThatThrownBy(runs::sending).isInstanceOf(ConsentEndedException.class);
+        assertThatThrownBy(() -> send(runs)).isInstanceOf(ConsentGate.Shut.class);
     }
 
     @Test
     void resumingDoesNotEndACopyAlarmAndAcknowledgingDoesNotEndAPause() {
-        SiteRuns runs = joined(OLD);
-        runs.changing(OLD, Participation.COPY_ALARM);
+        SiteDriver runs = joined(OLD);
+        runs.leave(Participation.COPY_ALARM);
         runs.deactivate();
 
         assertThatThrownBy(() -> person().resume("Ada")).hasMessageContainingAll("runs acknowledge", "ADG-450");
@@ -525,8 +569,8 @@ class SiteRunsTest implements ReviewedRuns.Reviewer, Announcer.Manifests {
 
     @Test
     void countsWhatWasSentAcrossRestarts() {
-        new SentCounts(person(), OLD, 8, () -> 5, () -> 0).record();
-        new SentCounts(person(), OLD, 8, () -> 8, () -> 6).record();
+        new SentCounts(person().log(), OLD, 8, () -> 5, () -> 0).record();
+        new SentCounts(person().log(), OLD, 8, () -> 8, () -> 6).record();
 
         assertThat(person().log().history().sent(SiteDecisions.sha256(OLD)))
                 .isEqualTo(Map.of("masks", "8", "answers", "8", "draftAnswers", "6"));
@@ -534,11 +578,11 @@ class SiteRunsTest implements ReviewedRuns.Reviewer, Announcer.Manifests {
 
     @Test
     void anApprovalAndItsHashEndWithTheRun() {
-        SiteRuns runs = joined(OLD);
+        SiteDriver runs = joined(OLD);
         String shown = person().review("old").sha256();
 
         finish(runs, OLD);
-        runs.changing(OLD, runs.target());
+        runs.leave(runs.stage().participation());
         runs.deactivate();
 
         assertThatThrownBy(() -> approve(OLD)).hasMessageContainingAll("closed", "ADG-437");
@@ -551,7 +595,7 @@ class SiteRunsTest implements ReviewedRuns.Reviewer, Announcer.Manifests {
 
     @Test
     void automaticApprovalDoesNotLetTheCentreReopenOrRenameADeclinedRun() {
-        SiteRuns runs = start(Approval.AUTOMATIC);
+        SiteDriver runs = start(Approval.AUTOMATIC);
         runs.select(List.of(OLD));
         person().decline("old", "Ada", "");
         finish(runs, OLD);
@@ -566,14 +610,14 @@ class SiteRunsTest implements ReviewedRuns.Reviewer, Announcer.Manifests {
 
     @Test
     void aDeclineIsPublishedAfterAFailureAndByAWorkerOfAnotherRun() {
-        SiteRuns runs = joined(OLD);
-        runs.changing(OLD, Participation.failed(ErrorCode.ANSWER_LIMIT));
+        SiteDriver runs = joined(OLD);
+        runs.fail(new CodedException(ErrorCode.ANSWER_LIMIT, "Too many."));
         runs.deactivate();
         published.clear();
 
         person().decline("old", "Ada", "");
         runs.select(List.of(OLD));
-        new SiteRuns(
+        new SiteDriver(
                         this,
                         this,
                         this::fetchModel,
@@ -584,13 +628,13 @@ class SiteRunsTest implements ReviewedRuns.Reviewer, Announcer.Manifests {
                         clock)
                 .select(List.of(OLD));
 
-        assertThat(published).hasSize(2).containsOnly("old " + RunFacts.DECLINED_BY_PERSON);
+        assertThat(published).hasSize(2).containsOnly("old " + Announcer.DECLINED_BY_PERSON);
     }
 
     @Test
     void aCopyAlarmIsInEveryManifestUntilAPersonAcknowledgesIt() {
-        joined(OLD).changing(OLD, Participation.COPY_ALARM);
-        SiteRuns runs = start(Approval.MANUAL);
+        joined(OLD).leave(Participation.COPY_ALARM);
+        SiteDriver runs = start(Approval.MANUAL);
         published.clear();
 
         for (AuditEvent event : List.of(AuditEvent.PAUSED, AuditEvent.SHUT_DOWN)) {
@@ -615,14 +659,14 @@ class SiteRunsTest implements ReviewedRuns.Reviewer, Announcer.Manifests {
 
     @Test
     void staysPausedIfTheDataChangesInAPauseBetweenTwoPolls() {
-        SiteRuns runs = joined(OLD);
+        SiteDriver runs = joined(OLD);
 
         decide(AuditEvent.PAUSED);
         terms = Map.of(Review.DATA_FINGERPRINT, "other");
         decide(AuditEvent.RESUMED);
 
         assertThat(runs.select(List.of(OLD))).isEmpty();
-        runs.changing(OLD, runs.target());
+        runs.leave(runs.stage().participation());
         runs.deactivate();
         assertThat(runs.select(List.of(OLD))).isEmpty();
         assertThat(published).last().asString().contains("paused", "ADG-452");
@@ -632,15 +676,16 @@ class SiteRunsTest implements ReviewedRuns.Reviewer, Announcer.Manifests {
 
     @Test
     void noticesAChangedFileWhileItTakesPartAndContinuesWithinAMinuteOfItsReturn() {
-        SiteRuns runs = joined(OLD);
+        SiteDriver runs = joined(OLD);
         hasChangedFiles = true;
         now = now.plusSeconds(61);
 
         assertThat(runs.select(List.of(OLD))).isEmpty();
-        assertThat(runs.target()).isEqualTo(Review.DATA_CHANGED);
-        runs.changing(OLD, runs.target());
+        assertThat(runs.stage().participation()).hasToString("paused: " + Obstacle.FILES_CHANGED.reason());
+        runs.leave(runs.stage().participation());
         runs.deactivate();
-        assertThat(runs.activate(runs.select(List.of(OLD)).orElseThrow())).isFalse();
+        assertThat(runs.activate(runs.select(List.of(OLD)).orElseThrow()).isWorking())
+                .isFalse();
         runs.deactivate();
         for (int hour = 0; hour < 10; hour++) {
             now = now.plus(Duration.ofHours(1));
@@ -655,7 +700,7 @@ class SiteRunsTest implements ReviewedRuns.Reviewer, Announcer.Manifests {
 
     @Test
     void theWorkerNeverDeclinesARunThatWasApproved() {
-        SiteRuns runs = joined(OLD);
+        SiteDriver runs = joined(OLD);
         runs.select(List.of(NEW, OLD));
         approve(NEW);
         published.clear();
@@ -670,17 +715,17 @@ class SiteRunsTest implements ReviewedRuns.Reviewer, Announcer.Manifests {
 
     @Test
     void aDeclineWhileTheSitePreparesToJoinCancelsTheJoin() {
-        SiteRuns runs = start(Approval.AUTOMATIC);
+        SiteDriver runs = start(Approval.AUTOMATIC);
         runs.activate(runs.select(List.of(OLD)).orElseThrow());
 
         person().decline("old", "Ada", "");
 
-        assertThatThrownBy(() -> runs.changing(OLD, Participation.JOINED)).isInstanceOf(ConsentEndedException.class);
+        assertThatThrownBy(() -> join(runs)).isInstanceOf(ConsentGate.Shut.class);
     }
 
     @Test
     void aPauseDuringTheReviewOfAnotherRunStopsTheNextAnswer() {
-        SiteRuns runs = joined(NEW);
+        SiteDriver runs = joined(NEW);
         duringReview = () -> decide(AuditEvent.PAUSED);
 
         assertThat(runs.select(List.of(NEW, OLD))).isEmpty();
@@ -688,14 +733,14 @@ class SiteRunsTest implements ReviewedRuns.Reviewer, Announcer.Manifests {
 
     @Test
     void aLoopCanPauseTheSiteBeforeItHasJoinedAndAgainAfterEachResumption() {
-        SiteRuns runs = start(Approval.AUTOMATIC);
+        SiteDriver runs = start(Approval.AUTOMATIC);
         for (int round = 1; round <= 2; round++) {
             runs.activate(runs.select(List.of(OLD)).orElseThrow());
-            runs.changing(OLD, new Participation(ParticipationState.PAUSED, "a check has failed"));
+            runs.leave(Participation.LOG_CONTRADICTED);
             runs.deactivate();
 
             assertThat(runs.select(List.of(OLD))).isEmpty();
-            assertThat(person().pause()).map(AuditEntry::text).contains("a check has failed");
+            assertThat(person().pause()).flatMap(AuditEntry::pause).contains(Pause.LOG_CONTRADICTED);
             assertThat(reviews).as("one reading of the files per join").isEqualTo(round);
             decide(AuditEvent.RESUMED);
         }
@@ -703,7 +748,7 @@ class SiteRunsTest implements ReviewedRuns.Reviewer, Announcer.Manifests {
 
     @Test
     void aFloodOfRunsCostsNothingBeyondTheLimitAndDoesNotDisplaceTheApprovedRun() throws IOException {
-        SiteRuns runs = joined(OLD);
+        SiteDriver runs = joined(OLD);
         reviews = 0;
         flood(runs);
         long bytes = Files.size(person().log().file());
@@ -721,7 +766,7 @@ class SiteRunsTest implements ReviewedRuns.Reviewer, Announcer.Manifests {
     }
 
     /** Alternates between reopening one run and opening a new one. */
-    private static void flood(SiteRuns runs) {
+    private static void flood(SiteDriver runs) {
         for (int i = 0; i < 50; i++) {
             RunSettings run = OLD.with("name", "flood-" + (i % 2) * i);
             assertThat(runs.select(List.of(run, OLD))).contains(OLD);
@@ -732,7 +777,7 @@ class SiteRunsTest implements ReviewedRuns.Reviewer, Announcer.Manifests {
     @Test
     void aDecisionOutlastsTheEntriesThatAreKeptInMemory() {
         joined(OLD);
-        var counts = new SentCounts(person(), OLD, 8, new AtomicLong()::incrementAndGet, () -> 0);
+        var counts = new SentCounts(person().log(), OLD, 8, new AtomicLong()::incrementAndGet, () -> 0);
         LongStream.range(0, 1100).forEach(answer -> counts.record());
 
         assertThat(person().log().entries()).hasSize(1000);
@@ -741,10 +786,10 @@ class SiteRunsTest implements ReviewedRuns.Reviewer, Announcer.Manifests {
 
     @Test
     void aPauseOnAFullDiskIsSavedInTheReservedSpace() {
-        SiteRuns runs = joined(OLD);
+        SiteDriver runs = joined(OLD);
         isDiskFull = () -> state.resolve("site-mercy.audit.reserve").toFile().length() > 0;
 
-        runs.changing(OLD, Participation.COPY_ALARM);
+        runs.leave(Participation.COPY_ALARM);
 
         assertThat(start(Approval.MANUAL).select(List.of(OLD))).isEmpty();
         assertThat(published).endsWith("old " + Participation.COPY_ALARM + " ALARM");
@@ -753,10 +798,10 @@ class SiteRunsTest implements ReviewedRuns.Reviewer, Announcer.Manifests {
     @ParameterizedTest
     @EnumSource(names = {"PAUSED", "CLOSED", "DECLINED"})
     void aRestrictionThatCannotBeSavedPausesTheSiteAndEndsItsApprovals(AuditEvent restriction) {
-        SiteRuns runs = joined(OLD);
+        SiteDriver runs = joined(OLD);
         isDiskFull = () -> true;
         switch (restriction) {
-            case PAUSED -> runs.changing(OLD, Participation.COPY_ALARM);
+            case PAUSED -> runs.leave(Participation.COPY_ALARM);
             case CLOSED -> finish(runs, OLD);
             default ->
                 assertThatThrownBy(() -> person().decline("old", "Ada", ""))
@@ -806,7 +851,7 @@ class SiteRunsTest implements ReviewedRuns.Reviewer, Announcer.Manifests {
         joined(OLD);
         isUnreadable = true;
         reviews = 0;
-        SiteRuns runs = start(Approval.MANUAL);
+        SiteDriver runs = start(Approval.MANUAL);
         for (int second = 0; second < 600; second++) {
             assertThat(runs.select(List.of(OLD))).isEmpty();
             now = now.plusSeconds(1);
@@ -824,9 +869,9 @@ class SiteRunsTest implements ReviewedRuns.Reviewer, Announcer.Manifests {
 
     @Test
     void anAbsentRunIsLeftButKeepsItsApprovalForADay() {
-        SiteRuns runs = joined(OLD);
+        SiteDriver runs = joined(OLD);
         assertThat(runs.select(List.of())).isEmpty();
-        assertThat(runs.target().state()).isEqualTo(ParticipationState.LEFT);
+        assertThat(runs.stage().participation().state()).isEqualTo(ParticipationState.LEFT);
         runs.deactivate();
 
         for (int absence = 0; absence < 2; absence++) {
@@ -839,7 +884,7 @@ class SiteRunsTest implements ReviewedRuns.Reviewer, Announcer.Manifests {
         assertThat(runs.select(List.of(OLD))).isEmpty();
     }
 
-    private void hideRuns(SiteRuns runs, Duration duration) {
+    private void hideRuns(SiteDriver runs, Duration duration) {
         runs.select(List.of());
         now = now.plus(duration);
         runs.select(List.of());
@@ -848,7 +893,7 @@ class SiteRunsTest implements ReviewedRuns.Reviewer, Announcer.Manifests {
     @ParameterizedTest
     @EnumSource(names = {"MANUAL", "AUTOMATIC"})
     void afterABurstOfRunsAnUnattendedSiteReviewsOnePerHour(Approval approval) {
-        SiteRuns runs = start(approval);
+        SiteDriver runs = start(approval);
         List<RunSettings> open = LongStream.range(0, 30)
                 .mapToObj(i -> OLD.with("name", "run-" + i))
                 .toList();
@@ -861,7 +906,7 @@ class SiteRunsTest implements ReviewedRuns.Reviewer, Announcer.Manifests {
         assertThat(reviews).isEqualTo(SiteHistory.MAX_UNDECIDED_RUNS + 2);
     }
 
-    private static void finish(SiteRuns runs, RunSettings run) {
+    private static void finish(SiteDriver runs, RunSettings run) {
         runs.finished(Set.of(run.name()));
         runs.select(List.of());
     }
@@ -870,22 +915,36 @@ class SiteRunsTest implements ReviewedRuns.Reviewer, Announcer.Manifests {
         person().log().append(AuditEntry.of(event, "Ada", ""));
     }
 
-    private SiteRuns joined(RunSettings run) {
-        SiteRuns runs = start(Approval.MANUAL);
+    private SiteDriver joined(RunSettings run) {
+        SiteDriver runs = start(Approval.MANUAL);
         assertThat(runs.select(List.of(run))).isEmpty();
         approve(run);
         assertThat(runs.select(List.of(run))).contains(run);
-        assertThat(runs.activate(run)).isTrue();
-        runs.changing(run, Participation.JOINED);
+        assertThat(runs.activate(run)).isEqualTo(new SiteStage.Starting());
+        join(runs);
         return runs;
     }
 
-    private SiteRuns start(Approval approval) {
+    private static void join(SiteDriver runs) {
+        runs.observe(Facts.Observed.NOTHING.with(Facts.DenoiserState.READY));
+        send(runs);
+        runs.join();
+    }
+
+    private static void send(SiteDriver runs) {
+        new ConsentGate(runs).require(new SiteStage.Answering());
+    }
+
+    private RunOverview status(String run) {
+        return new SiteStatus(person().log()).of(run);
+    }
+
+    private SiteDriver start(Approval approval) {
         return start(approval, Optional.empty());
     }
 
-    private SiteRuns start(Approval approval, Optional<String> onlyRun) {
-        return new SiteRuns(this, this, this::fetchModel, person(), approval, onlyRun, new WorkerHealth(), clock);
+    private SiteDriver start(Approval approval, Optional<String> onlyRun) {
+        return new SiteDriver(this, this, this::fetchModel, person(), approval, onlyRun, new WorkerHealth(), clock);
     }
 
     private void approve(RunSettings run) {
@@ -923,13 +982,13 @@ class SiteRunsTest implements ReviewedRuns.Reviewer, Announcer.Manifests {
         isCached = true;
         duringReview.run();
         if (hasChangedFiles) {
-            return new Review.Refusal(Review.DATA_CHANGED, "Restore them.");
+            return new Review.Refusal(Obstacle.FILES_CHANGED, "Restore them.");
         }
         if (isUnreadable) {
-            return new Review.Refusal(new Participation(ParticipationState.LEFT, ""), "No data.");
+            return new Review.Refusal(new Obstacle(Obstacle.Kind.UNREADABLE_DATA, ""), "No data.");
         }
         return run.equals(misfit)
-                ? new Review.Refusal(new Participation(ParticipationState.DECLINED, ""), "It does not fit.")
+                ? new Review.Refusal(new Obstacle(Obstacle.Kind.UNSUITABLE, ""), "It does not fit.")
                 : new Review.Offer(summary, terms, List.of(LabelMap.generate(2, 2, 3, p -> p % 3)));
     }
 

@@ -1,4 +1,4 @@
-package org.asyndgan.discriminator.worker;
+package org.asyndgan.discriminator.algorithm.round;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -6,8 +6,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
-import org.asyndgan.discriminator.algorithm.round.FinalScores;
-import org.asyndgan.discriminator.algorithm.round.SiteModels;
 import org.asyndgan.unet.ModelFiles;
 import org.asyndgan.unet.dice.ConfusionMatrix;
 import org.asyndgan.unet.dice.PatientScore;
@@ -42,9 +40,7 @@ class ModelSummaryTest {
                 patients(IntStream.of(percentOfFinal)),
                 ModelFiles.OWN,
                 patients(IntStream.of(percentOfFinal).map(any -> 80)));
-        return ModelSummary.linesOf(new FinalScores("pilot", Path.of("model"), true, true, 0, scores)).stream()
-                .filter(line -> line.startsWith(SiteModels.WORSE))
-                .toList();
+        return new ModelSummary(new FinalScores("pilot", Path.of("model"), true, true, 0, scores)).warnings();
     }
 
     private static List<PatientScore> patients(IntStream percents) {

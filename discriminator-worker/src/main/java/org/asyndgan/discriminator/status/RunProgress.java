@@ -1,0 +1,45 @@
+package org.asyndgan.discriminator.status;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Locale;
+import org.asyndgan.discriminator.algorithm.round.Activity;
+
+/**
+ * A worker's latest report on its work in a run.
+ *
+ * @param stage the {@linkplain SiteStage#label label} of the stage that the activity is part of
+ * @param secondsLeft of the activity; -1 if unknown
+ * @param atMillis when the worker has last reported, in epoch milliseconds
+ */
+public record RunProgress(String stage, Activity activity, long secondsLeft, long atMillis) {
+
+    /** After this time without a report, an estimate no longer holds. */
+    static final Duration MAX_AGE = Duration.ofMinutes(1);
+
+    /** @param hasSteps false where the centre may read the text, because the number of steps follows that of the patients */
+    public String text(Instant now, boolean hasSteps) {
+        String doing = activity.description()
+                + (hasSteps && activity.steps() > 0
+                        ? String.format(Locale.ROOT, ": step %,d of %,d", activity.step(), activity.steps())
+                        : "");
+        Instant at = Instant.ofEpochMilli(atMillis);
+        if (now.isAfter(at.plus(MAX_AGE))) {
+            return "At " + at.truncatedTo(ChronoUnit.SECONDS) + " the site was " + doing
+                    + ". Its worker has reported nothing since, so it is stopped, disconnected or busy with a long step.";
+        }
+        return "The site is " + doing + timeLeft() + ".";
+    }
+
+    private String timeLeft() {
+        long minutes = Math.round(secondsLeft / 60.0);
+        if (minutes < 2) {
+            return secondsLeft < 0
+                    ? ""
+                    : ", with about " + Math.max(10, 10 * Math.round(secondsLeft / 10.0)) + " seconds left";
+        }
+        return ", with about " + (minutes < 120 ? minutes + " minutes" : Math.round(minutes / 60.0) + " hours")
+                + " left";
+    }
+}
