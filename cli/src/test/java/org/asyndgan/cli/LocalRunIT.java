@@ -144,7 +144,8 @@ class LocalRunIT {
         for (String site : List.of("mercy", "north")) {
             assertThat(report().at("/rounds/intensities/" + site).asString()).isEqualTo("MISMATCH");
             assertThat(first.log("site-" + site)).content().contains("POOR for this site", "255 in the real ones");
-            assertThat(first.report()).content().contains("<td>" + site + "</td><td>255</td><td>grey</td><td>255</td>");
+            assertThat(Files.readString(first.report()).replaceAll(" data-column=\"[^\"]*\"", ""))
+                    .contains("<td>" + site + "</td><td>255</td><td>grey</td><td>255</td>");
         }
         assertThat(SyntheticFolder.of(first.path()).path().resolve("README.md"))
                 .content()

@@ -162,7 +162,6 @@ class ModuleDirectionsTest {
                         .filter(type -> type.getRawInterfaces().stream()
                                 .anyMatch(parent -> parent.getName().startsWith("org.asyndgan.")
                                         && parent.reflect().isSealed()))
-                        .filter(type -> !type.getName().contains(".worker.Review$"))
                         .flatMap(type -> type.getInstanceofChecksWithTypeOfSelf().stream())
                         .filter(ModuleDirectionsTest::isInSource)
                         .map(check -> check.getSourceCodeLocation().toString()))

@@ -1,6 +1,7 @@
 package org.asyndgan.cli.hospital;
 
 import java.io.BufferedReader;
+import java.io.Console;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;

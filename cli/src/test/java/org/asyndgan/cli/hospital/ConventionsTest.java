@@ -189,7 +189,7 @@ class ConventionsTest {
 
         assertThat(printed(evaluate("--accept=incomplete-cases"))).contains("with a finding: 1. Healthy ones: 2.");
 
-        assertThat(report()).containsPattern("synthetic start</td><td>0.9\\d+</td><td>2 of 2<");
+        assertThat(report()).containsPattern("synthetic start</td><td[^>]*>0.9\\d+</td><td[^>]*>2 of 2<");
     }
 
     @Test

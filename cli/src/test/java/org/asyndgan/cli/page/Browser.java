@@ -43,7 +43,8 @@ final class Browser {
 
     static void installOrSkip() throws Exception {
         Files.createDirectories(INSTALLED);
-        for (String name : List.of("package.json", "package-lock.json", "browser.mjs", "site.mjs", "parts.test.mjs")) {
+        for (String name : List.of(
+                "package.json", "package-lock.json", "browser.mjs", "site.mjs", "records.mjs", "parts.test.mjs")) {
             Files.copy(SCRIPTS.resolve(name), INSTALLED.resolve(name), StandardCopyOption.REPLACE_EXISTING);
         }
         String problem = CHROMIUMS.stream().anyMatch(path -> Files.isExecutable(Path.of(path)))

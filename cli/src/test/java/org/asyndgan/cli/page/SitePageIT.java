@@ -24,8 +24,8 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.discriminator.approval.AuditEntry;
-import org.asyndgan.discriminator.approval.AuditEvent;
 import org.asyndgan.discriminator.approval.AuditLog;
+import org.asyndgan.discriminator.stage.Pause;
 import org.asyndgan.imaging.dataset.ClassTable;
 import org.asyndgan.imaging.dataset.DatasetSettings;
 import org.asyndgan.imaging.dataset.Modality;
@@ -36,18 +36,21 @@ import org.asyndgan.imaging.image.EightBit;
 import org.asyndgan.kafka.codec.Topic;
 import org.asyndgan.kafka.link.GeneratorLink;
 import org.asyndgan.kafka.link.RunAdmin;
+import org.asyndgan.kafka.link.TrainerRoundLink;
 import org.asyndgan.kafka.log.LinkSettings;
 import org.asyndgan.localstack.LocalStack;
 import org.asyndgan.protocol.BatchId;
+import org.asyndgan.protocol.CopyCheckStatus;
 import org.asyndgan.protocol.FoldRecord;
 import org.asyndgan.protocol.GeneratorVersion;
 import org.asyndgan.protocol.MaskUse;
-import org.asyndgan.protocol.Participation;
 import org.asyndgan.protocol.ParticipationState;
+import org.asyndgan.protocol.RoundNetwork;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SiteId;
 import org.asyndgan.protocol.SyntheticBatch;
 import org.asyndgan.protocol.port.Arrival;
+import org.asyndgan.unet.SegmentationTraining;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -134,8 +137,7 @@ class SitePageIT {
                 assertThat(latest()).isEqualTo(ParticipationState.JOINED);
 
                 script.await("ready for an alarm");
-                new AuditLog(folder.resolve("state"), "mercy")
-                        .append(AuditEntry.ofWorker(RUN, AuditEvent.PAUSED, Participation.COPY_ALARM.reason()));
+                new AuditLog(folder.resolve("state"), "mercy").append(AuditEntry.of(RUN, Pause.COPY_ALARM));
                 until(generator, () -> latest() == ParticipationState.PAUSED);
                 script.say("done");
                 until(generator, () -> latest() == ParticipationState.JOINED);
@@ -165,6 +167,74 @@ class SitePageIT {
                 site.destroyForcibly();
             }
             checkTheWire(stack, link);
+        }
+    }
+
+    @Test
+    void showsItsRecordsAfterAKillWithoutABrokerAndAfterTheFinish() throws Exception {
+        RunSettings run = RUN.with(Map.of("segmentation.steps", 2, "segmentation.rounds", 1, "segmentation.width", 2));
+        try (LocalStack stack = LocalStack.open(folder.resolve("stack"))) {
+            LinkSettings link = LinkSettings.plain(
+                    stack.broker().bootstrapServers(), stack.registry().url());
+            RunAdmin.open(link, run, List.of(MERCY));
+            int port = Browser.lastingPort();
+            site = start(link, port);
+            try (GeneratorLink generator = new GeneratorLink(link, run, List.of(MERCY))) {
+                generator.gather(this::receive);
+                generator.startAt(Map.of());
+                until(generator, () -> !presented.isEmpty());
+                String secret = Files.readString(folder.resolve("state/site-mercy.page-secret"))
+                        .strip();
+                var script = Browser.script("records.mjs", "http://127.0.0.1:" + port, secret);
+                script.await("ready for batches");
+                until(generator, () -> latest() == ParticipationState.JOINED);
+                sendBatch(generator, 0);
+                sendBatch(generator, 1);
+                until(generator, () -> answers == 2);
+                site.destroyForcibly().waitFor();
+                script.say("done");
+                script.await("ready for a restart");
+                site = start(link, port);
+                script.say("done");
+                script.await("shows " + masks.size() + " masks and 2 gradients");
+
+                stack.broker().stop();
+                script.say("done");
+                script.await("ready for the broker");
+                stack.broker().start();
+                script.say("done");
+                script.await("ready for the finish");
+                var joined =
+                        new FoldRecord.MemberChange(MERCY, FoldRecord.Status.JOINED, 1, CopyCheckStatus.OFF, 1, false);
+                generator.commit(
+                        new FoldRecord(
+                                new GeneratorVersion(1, 2),
+                                List.of(),
+                                List.of(),
+                                List.of(joined),
+                                List.of(),
+                                Map.of(MERCY, 0L),
+                                0),
+                        List.of());
+                RunAdmin.finish(link, run);
+                script.say("done");
+                script.await("ready for the model");
+                try (var trainer = new TrainerRoundLink(link, run)) {
+                    var model =
+                            new RoundNetwork(run.finalRound(), 0, false, 0, SegmentationTraining.initialWeights(run));
+                    trainer.publish(model, _ -> model.medians());
+                }
+                script.say("done");
+                script.await("finished");
+                site.destroyForcibly().waitFor();
+                script.say("done");
+                script.await("ready for a restart");
+                site = start(link, port);
+                script.say("done");
+                script.finish();
+            } finally {
+                site.destroyForcibly();
+            }
         }
     }
 

@@ -356,9 +356,9 @@ class GeneratorWorkerIT {
     }
 
     @Test
-    void aSiteTakesPartInTheLatestRunThatFitsAndComesBackToAnOlderOne() {
+    void aWorkerLeavesARunThatIsNoLongerSelectedAndComesBackToIt() {
         Running site = site(mercy, Map.of(), Map.of("image.size", 16));
-        until(() -> site.waitingFor().equals("the generator to open a run with site mercy"), site);
+        until(() -> site.waitingFor().equals("a run"), site);
         RunSettings tiny = RunSettings.DEFAULT.with(TINY);
         RunAdmin.open(link(), tiny.with("name", "abandoned"), List.of(new SiteId("mercy")));
         until(() -> !mercy.calls.isEmpty(), site);
@@ -452,7 +452,10 @@ class GeneratorWorkerIT {
     }
 
     private Running site(ScriptedSite site, Map<String, Object> own, Map<String, Object> conditions) {
-        return start("scripted", arguments(own, conditions), site);
+        WorkerArguments arguments = arguments(own, conditions);
+        site.onlyRun = Optional.ofNullable((String) own.get("asyndgan.run"));
+        site.accepts = run -> arguments.unmetCondition(run).isEmpty();
+        return start("scripted", arguments, site);
     }
 
     private Running start(String kind, WorkerArguments arguments, WorkerRole... role) {

@@ -2,15 +2,21 @@ package org.asyndgan.generator.worker;
 
 import java.util.ArrayDeque;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Predicate;
 import org.asyndgan.fixture.UnpaddedMasks;
 import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.kafka.link.RunCatalog;
 import org.asyndgan.kafka.link.SiteLink;
 import org.asyndgan.protocol.CopyCheckStatus;
 import org.asyndgan.protocol.Participation;
+import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.protocol.RunStatus;
 import org.asyndgan.protocol.SiteCorrection;
 import org.asyndgan.protocol.SiteId;
 import org.asyndgan.protocol.SiteManifest;
@@ -18,11 +24,12 @@ import org.asyndgan.protocol.SiteReport;
 import org.asyndgan.protocol.SyntheticBatch;
 import org.asyndgan.protocol.port.SiteInbox;
 import org.asyndgan.runtime.RunContext;
+import org.asyndgan.runtime.RunSelection;
 import org.asyndgan.runtime.RunTask;
 import org.asyndgan.runtime.WorkerRole;
 
 /** A site's worker without a discriminator: it answers each batch with the batch's own images, and notes its life cycle. */
-final class ScriptedSite implements WorkerRole {
+final class ScriptedSite implements WorkerRole, RunSelection {
 
     /** Such as {@code open first}. */
     final List<String> calls = new CopyOnWriteArrayList<>();
@@ -32,6 +39,10 @@ final class ScriptedSite implements WorkerRole {
 
     volatile long latestStep = -1;
 
+    Optional<String> onlyRun = Optional.empty();
+    Predicate<RunSettings> accepts = _ -> true;
+
+    private final Set<String> done = new HashSet<>();
     private final SiteId site;
 
     ScriptedSite(String name) {
@@ -39,8 +50,43 @@ final class ScriptedSite implements WorkerRole {
     }
 
     @Override
-    public Optional<SiteId> site() {
-        return Optional.of(site);
+    public Optional<RunSelection> selection() {
+        return Optional.of(this);
+    }
+
+    /** Selects the latest open run that has topics for this site and meets the conditions. */
+    @Override
+    public Optional<RunSettings> select(RunCatalog catalog) {
+        catalog.runs().stream().filter(RunStatus::finished).forEach(status -> done(status.settings()));
+        return catalog.runs().stream()
+                .map(RunStatus::settings)
+                .filter(run -> !isDone(run) && accepts.test(run) && catalog.hasTopicsFor(run, site))
+                .findFirst();
+    }
+
+    @Override
+    public boolean staysWith(RunSettings run, RunCatalog catalog) {
+        return select(catalog).equals(Optional.of(run));
+    }
+
+    @Override
+    public boolean isDone(RunSettings run) {
+        return done.contains(run.name());
+    }
+
+    @Override
+    public void done(RunSettings run) {
+        done.add(run.name());
+    }
+
+    @Override
+    public boolean isOver() {
+        return onlyRun.filter(done::contains).isPresent();
+    }
+
+    @Override
+    public String waitingFor() {
+        return "a run";
     }
 
     @Override

@@ -7,6 +7,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.asyndgan.segmentation.evaluation.TextTable;
 
 /** Builds self-contained HTML pages and their elements. Titles and text are escaped; elements are HTML already. */
@@ -49,14 +50,17 @@ public final class Html {
 
     /** Renders a table, with all text escaped. */
     public static String table(TextTable table) {
-        String body = table.rows().stream().map(row -> row("td", row)).collect(Collectors.joining("\n"));
-        return "<div class=\"card\"><table><thead>" + row("th", table.header()) + "</thead>\n" + body
-                + "</table></div>";
+        String header = table.header().stream()
+                .map(name -> "<th>" + escaped(name) + "</th>")
+                .collect(Collectors.joining("", "<tr>", "</tr>"));
+        String body = table.rows().stream().map(row -> row(table.header(), row)).collect(Collectors.joining("\n"));
+        return "<div class=\"card\"><table><thead>" + header + "</thead>\n" + body + "</table></div>";
     }
 
-    private static String row(String tag, List<String> cells) {
-        return cells.stream()
-                .map(cell -> "<" + tag + ">" + escaped(cell) + "</" + tag + ">")
+    /** Each cell names its column, because a phone shows a row as a list. */
+    private static String row(List<String> header, List<String> cells) {
+        return IntStream.range(0, cells.size())
+                .mapToObj(i -> "<td data-column=\"" + escaped(header.get(i)) + "\">" + escaped(cells.get(i)) + "</td>")
                 .collect(Collectors.joining("", "<tr>", "</tr>"));
     }
 

@@ -103,11 +103,13 @@ class RunReportTest {
                         "This page shows real images. Do not publish",
                         "<p>predictions</p>",
                         "<p class=\"verdict\">A U-Net",
-                        "<td>synthetic images</td><td>0.842",
-                        "<td>all real images</td><td>0.880",
-                        "<td>site mercy",
+                        ">synthetic images</td><td data-column=\"Dice",
+                        ">0.842",
+                        ">all real images</td>",
+                        ">0.880",
+                        ">site mercy",
                         "<p>pictures</p>");
-        assertThat(html).doesNotContain("<td>both</td>");
+        assertThat(html).doesNotContain(">both</td>");
     }
 
     @Test
@@ -126,7 +128,7 @@ class RunReportTest {
                 Map.of());
 
         String html = Files.readString(write(Reports.of(uNet)));
-        assertThat(html).contains("Dice of label 64", "<td>0.613</td>", "<td>-</td>", "no test image");
+        assertThat(html).contains("Dice of label 64", ">0.613</td>", ">-</td>", "no test image");
 
         html = Files.readString(write(Reports.of(OURS)));
         assertThat(html).doesNotContain("<th>Dice of ");
