@@ -20,8 +20,6 @@ import org.asyndgan.protocol.SiteId;
  */
 public final class SiteSecret {
 
-    static final String SUFFIX = ".secret";
-
     private static final int BYTES = 32;
 
     private SiteSecret() {}

@@ -17,6 +17,7 @@ import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.PrivateFiles;
 import org.asyndgan.base.format.Json;
 import org.asyndgan.discriminator.algorithm.secret.KeyedRandom;
+import org.asyndgan.discriminator.approval.SiteLayout;
 import org.asyndgan.imaging.dataset.CaseFiles;
 import org.asyndgan.imaging.dataset.HeldOut;
 import org.asyndgan.imaging.dataset.SiteFolder;
@@ -34,11 +35,11 @@ public record StoredSplit(Path file, Path hashFile, Path secretFile) {
 
     /** The split in the state folder of a site's worker. */
     public static StoredSplit in(Path state, String site) {
-        String stem = "site-" + site;
+        var layout = new SiteLayout(state, site);
         return new StoredSplit(
-                state.resolve(stem + ".split"),
-                state.resolve(stem + ".split-hashes"),
-                state.resolve(stem + SiteSecret.SUFFIX));
+                layout.of(SiteLayout.Part.SPLIT),
+                layout.of(SiteLayout.Part.SPLIT_HASHES),
+                layout.of(SiteLayout.Part.SECRET));
     }
 
     /** The split of those cases that are known, by their names. */

@@ -257,7 +257,7 @@ function showGallery(isForced) {
 function showDenoiser() {
   const correlations = isShown() ? site.correlations : [];
   find('denoiser').hidden = !current?.denoiser;
-  find('denoiser-text').textContent = current?.denoiserWarning || 'The site uses its denoiser, which has passed its checks.';
+  find('denoiser-text').textContent = current?.denoiserWarning || 'The site uses its denoiser.';
   find('denoiser-verdict').textContent = current?.denoiser ?? '';
   find('reconstructions-note').hidden = correlations.length === 0;
   const key = [worker.current, ...correlations].join();
