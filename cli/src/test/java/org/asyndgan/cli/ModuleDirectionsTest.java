@@ -128,8 +128,6 @@ class ModuleDirectionsTest {
 
     @ArchTest
     static final ArchRule oneJackson = noClasses()
-            .that()
-            .doNotHaveSimpleName("AuditJson")
             .should()
             .dependOnClassesThat()
             .resideInAPackage("com.fasterxml.jackson.databind..")
