@@ -11,7 +11,7 @@ import org.asyndgan.imaging.image.Unlabelled;
  *
  * @param mask the id under which the site published the mask
  * @param flip element of the dihedral group of the square applied to the mask, 0 (none) … 7
- * @param top the first row of the patch in the flipped mask; its side is {@link RunSettings#patchSize}
+ * @param top the first row of the patch in the flipped mask; its side is {@link RunGeometry#patchSize}
  * @param left the first column of that patch
  */
 public record MaskUse(String mask, int flip, int top, int left) {
