@@ -1,7 +1,7 @@
 package org.asyndgan.cli.option;
 
 import java.util.List;
-import org.asyndgan.imaging.dataset.LabelMapping;
+import org.asyndgan.imaging.labels.LabelMapping;
 import picocli.CommandLine.Option;
 
 /** The option that maps label values. */

@@ -2,7 +2,7 @@ package org.asyndgan.cli.option;
 
 import java.util.List;
 import java.util.Set;
-import org.asyndgan.imaging.dataset.WarningCode;
+import org.asyndgan.imaging.problem.WarningCode;
 import picocli.CommandLine.Option;
 
 /** The option that overrides serious warnings about a data set. */

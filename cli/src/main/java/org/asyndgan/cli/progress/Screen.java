@@ -19,8 +19,8 @@ import me.tongfei.progressbar.ProgressBarBuilder;
 import me.tongfei.progressbar.ProgressState;
 import org.asyndgan.base.Progress;
 import org.asyndgan.base.TimeLeft;
-import org.asyndgan.imaging.dataset.WarningCode;
 import org.asyndgan.imaging.inspect.Inspection;
+import org.asyndgan.imaging.problem.WarningCode;
 import org.asyndgan.runs.dataset.ProgressDisplay;
 
 /**
@@ -106,7 +106,7 @@ public final class Screen implements ProgressDisplay, AutoCloseable {
     /**
      * Prints the remarks and warnings about a data set.
      *
-     * @throws org.asyndgan.imaging.dataset.DatasetException ADG-220 for serious warnings unless they are ignored
+     * @throws org.asyndgan.imaging.problem.DatasetException ADG-220 for serious warnings unless they are ignored
      */
     public void show(Inspection inspection, Set<WarningCode> accepted) {
         inspection.remarks().forEach(this::note);

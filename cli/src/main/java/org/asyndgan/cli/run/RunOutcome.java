@@ -6,7 +6,7 @@ import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
-import org.asyndgan.imaging.dataset.LabelMapping;
+import org.asyndgan.imaging.labels.LabelMapping;
 import org.asyndgan.runs.dataset.SyntheticFolder;
 import org.asyndgan.runs.plan.RunFolder;
 import org.asyndgan.runs.report.HealthyPatients;

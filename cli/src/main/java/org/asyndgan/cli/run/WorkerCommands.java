@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import org.asyndgan.discriminator.algorithm.secret.SimulatedSecret;
 import org.asyndgan.discriminator.worker.SiteSecret;
-import org.asyndgan.imaging.dataset.LabelMapping;
+import org.asyndgan.imaging.labels.LabelMapping;
 import org.asyndgan.localstack.LocalStack;
 import org.asyndgan.runs.plan.LocalData;
 import org.asyndgan.runs.plan.LocalSettings;

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.asyndgan.cli.TinyTraining;
-import org.asyndgan.imaging.dataset.TrainingSample;
+import org.asyndgan.imaging.image.TrainingSample;
 import org.asyndgan.imaging.volume.Plane;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.segmentation.evaluation.Comparison;

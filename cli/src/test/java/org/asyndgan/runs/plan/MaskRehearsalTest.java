@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import org.asyndgan.cli.TinyTraining;
-import org.asyndgan.imaging.dataset.PngFile;
+import org.asyndgan.imaging.output.PngFile;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

@@ -11,7 +11,7 @@ import org.asyndgan.discriminator.algorithm.gradient.WarmUp;
 import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
 import org.asyndgan.discriminator.algorithm.secret.KeyedRandom;
 import org.asyndgan.discriminator.algorithm.secret.SimulatedSecret;
-import org.asyndgan.imaging.dataset.SiteDataset;
+import org.asyndgan.imaging.prepared.SiteDataset;
 import org.asyndgan.networks.RunNetworks;
 import org.asyndgan.nn.diffusion.PretrainedWeights;
 import org.asyndgan.nn.network.Network;

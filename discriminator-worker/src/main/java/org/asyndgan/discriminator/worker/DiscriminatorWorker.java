@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.FolderTree;
 import org.asyndgan.discriminator.approval.SiteLayout;
-import org.asyndgan.imaging.dataset.CaseCache;
+import org.asyndgan.imaging.prepared.CaseCache;
 import org.asyndgan.runtime.Worker;
 import org.asyndgan.runtime.setting.Settings;
 import org.asyndgan.runtime.setting.WorkerArguments;

@@ -12,7 +12,7 @@ import org.asyndgan.discriminator.approval.AuditEntry;
 import org.asyndgan.discriminator.approval.AuditLog;
 import org.asyndgan.discriminator.approval.SiteHistory;
 import org.asyndgan.discriminator.approval.SiteLayout;
-import org.asyndgan.imaging.dataset.CaseCache;
+import org.asyndgan.imaging.prepared.CaseCache;
 import org.slf4j.LoggerFactory;
 
 /** The caches of real images in a site's state folder. A cache's name is that of its site, followed by nothing or by a dot. */

@@ -4,7 +4,7 @@ import io.micronaut.core.annotation.Nullable;
 import java.util.List;
 import java.util.Set;
 import org.asyndgan.discriminator.algorithm.copycheck.CopyCheck;
-import org.asyndgan.imaging.dataset.WarningCode;
+import org.asyndgan.imaging.problem.WarningCode;
 import org.asyndgan.protocol.CopyCheckStatus;
 import org.asyndgan.protocol.SiteId;
 import org.asyndgan.runtime.setting.Default;

@@ -18,10 +18,10 @@ import org.asyndgan.base.PrivateFiles;
 import org.asyndgan.base.format.Json;
 import org.asyndgan.discriminator.algorithm.secret.KeyedRandom;
 import org.asyndgan.discriminator.approval.SiteLayout;
-import org.asyndgan.imaging.dataset.CaseFiles;
-import org.asyndgan.imaging.dataset.HeldOut;
-import org.asyndgan.imaging.dataset.SiteFolder;
-import org.asyndgan.imaging.dataset.Split;
+import org.asyndgan.imaging.layout.SiteFolder;
+import org.asyndgan.imaging.patients.CaseFiles;
+import org.asyndgan.imaging.patients.HeldOut;
+import org.asyndgan.imaging.patients.Split;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.type.TypeReference;
 

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.JvmErrors;
-import org.asyndgan.imaging.dataset.DatasetException;
+import org.asyndgan.imaging.problem.DatasetException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;

@@ -31,7 +31,7 @@ import org.asyndgan.discriminator.approval.SiteDecisions;
 import org.asyndgan.discriminator.page.SiteView;
 import org.asyndgan.discriminator.stage.Obstacle;
 import org.asyndgan.fixture.TinySites;
-import org.asyndgan.imaging.dataset.DatasetJson;
+import org.asyndgan.imaging.layout.DatasetJson;
 import org.asyndgan.networks.RunNetworks;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SharedMask;

@@ -1,8 +1,8 @@
 package org.asyndgan.networks;
 
 import org.asyndgan.base.method.GeneratorKind;
-import org.asyndgan.imaging.dataset.Modality;
 import org.asyndgan.imaging.image.Frame;
+import org.asyndgan.imaging.scan.Modality;
 import org.asyndgan.nn.architecture.Architectures;
 import org.asyndgan.nn.architecture.DiscriminatorArchitecture;
 import org.asyndgan.nn.architecture.GeneratorArchitecture;

@@ -23,19 +23,19 @@ import org.asyndgan.base.method.AdversarialLoss;
 import org.asyndgan.base.method.DiscriminatorKind;
 import org.asyndgan.base.method.GeneratorKind;
 import org.asyndgan.base.method.GuidanceScope;
-import org.asyndgan.imaging.dataset.Augmentation;
-import org.asyndgan.imaging.dataset.ClassTable;
-import org.asyndgan.imaging.dataset.DatasetSettings;
-import org.asyndgan.imaging.dataset.Fit;
-import org.asyndgan.imaging.dataset.IntensityMapping;
-import org.asyndgan.imaging.dataset.Modality;
+import org.asyndgan.imaging.image.Augmentation;
 import org.asyndgan.imaging.image.ClassLayout;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.image.OutlineDetail;
 import org.asyndgan.imaging.image.Resampling;
+import org.asyndgan.imaging.labels.ClassTable;
 import org.asyndgan.imaging.profile.ClassProfile;
 import org.asyndgan.imaging.profile.ClassProfileText;
 import org.asyndgan.imaging.profile.RunProfile;
+import org.asyndgan.imaging.scan.DatasetSettings;
+import org.asyndgan.imaging.scan.Fit;
+import org.asyndgan.imaging.scan.IntensityMapping;
+import org.asyndgan.imaging.scan.Modality;
 import org.asyndgan.imaging.volume.Plane;
 
 /**

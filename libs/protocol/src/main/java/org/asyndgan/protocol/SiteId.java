@@ -1,6 +1,6 @@
 package org.asyndgan.protocol;
 
-import org.asyndgan.imaging.dataset.SiteName;
+import org.asyndgan.imaging.names.SiteName;
 
 /**
  * The name of a site, such as {@code st-mary}: part of topic names and record keys.

@@ -4,9 +4,9 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.Seed;
-import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.FieldOfView;
 import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.imaging.image.TrainingSample;
 
 /**
  * One sample (mask and synthetic image) of the synthetic data set.

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import java.io.IOException;
 import org.asyndgan.base.ErrorCode;
-import org.asyndgan.imaging.dataset.DatasetException;
+import org.asyndgan.imaging.problem.DatasetException;
 import org.asyndgan.protocol.SiteId;
 import org.junit.jupiter.api.Test;
 

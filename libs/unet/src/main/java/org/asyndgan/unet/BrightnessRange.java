@@ -7,7 +7,7 @@ import java.util.OptionalDouble;
 import java.util.stream.IntStream;
 import org.asyndgan.base.EvenlySpaced;
 import org.asyndgan.base.FloatTensor;
-import org.asyndgan.imaging.dataset.TrainingSample;
+import org.asyndgan.imaging.image.TrainingSample;
 
 /**
  * The range of the mean intensity of a U-Net's training images, per channel. It reveals some scans that the U-Net is not

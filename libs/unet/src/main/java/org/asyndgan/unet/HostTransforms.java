@@ -3,8 +3,8 @@ package org.asyndgan.unet;
 import java.util.Arrays;
 import java.util.SplittableRandom;
 import org.asyndgan.base.FloatTensor;
-import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.Resize;
+import org.asyndgan.imaging.image.TrainingSample;
 import org.asyndgan.imaging.image.Warp;
 import org.asyndgan.nn.device.SampleTransforms;
 

@@ -10,7 +10,7 @@ import java.util.TreeMap;
 import java.util.function.DoubleSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
-import org.asyndgan.imaging.dataset.TrainingSample;
+import org.asyndgan.imaging.image.TrainingSample;
 import org.asyndgan.imaging.image.Warp;
 import org.asyndgan.nn.device.DeviceSample;
 import org.asyndgan.nn.device.SampleTransforms;

@@ -9,13 +9,13 @@ import java.util.function.Function;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.LazyList;
 import org.asyndgan.base.Seed;
-import org.asyndgan.imaging.dataset.CaseMemory;
-import org.asyndgan.imaging.dataset.DatasetException;
-import org.asyndgan.imaging.dataset.SiteDataset;
-import org.asyndgan.imaging.dataset.SiteFolder;
-import org.asyndgan.imaging.dataset.Split;
-import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.Crop;
+import org.asyndgan.imaging.image.TrainingSample;
+import org.asyndgan.imaging.layout.SiteFolder;
+import org.asyndgan.imaging.patients.Split;
+import org.asyndgan.imaging.prepared.CaseMemory;
+import org.asyndgan.imaging.prepared.SiteDataset;
+import org.asyndgan.imaging.problem.DatasetException;
 import org.asyndgan.protocol.RunSettings;
 
 /**

@@ -7,11 +7,11 @@ import java.util.function.IntFunction;
 import org.asyndgan.base.EvenlySpaced;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.LazyList;
-import org.asyndgan.imaging.dataset.Scan;
 import org.asyndgan.imaging.image.Box;
 import org.asyndgan.imaging.image.Frame;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.image.Resize;
+import org.asyndgan.imaging.scan.Scan;
 import org.asyndgan.networks.RunNetworks;
 import org.asyndgan.nn.network.Network;
 import org.asyndgan.protocol.RunSettings;
@@ -44,7 +44,7 @@ public final class Segmenter {
      * Returns the class of every pixel, with the slices of a volume stacked: [slices · H, W].
      *
      * @param scan read in the run's plane
-     * @throws org.asyndgan.imaging.dataset.DatasetException ADG-210 if the scan's channels do not fit the run
+     * @throws org.asyndgan.imaging.problem.DatasetException ADG-210 if the scan's channels do not fit the run
      */
     public LabelMap predict(Scan scan) {
         return predict(scan, fraction -> {});

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import java.util.List;
 import org.asyndgan.base.FloatTensor;
-import org.asyndgan.imaging.dataset.Augmentation;
+import org.asyndgan.imaging.image.Augmentation;
 import org.asyndgan.imaging.image.Dihedral;
 import org.asyndgan.nn.architecture.UNet;
 import org.asyndgan.nn.network.Network;

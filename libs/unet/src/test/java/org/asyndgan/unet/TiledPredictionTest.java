@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.Arrays;
 import org.asyndgan.base.FloatTensor;
-import org.asyndgan.imaging.dataset.Augmentation;
+import org.asyndgan.imaging.image.Augmentation;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.nn.kernel.Initializer;
 import org.asyndgan.nn.layer.Conv2d.Geometry;

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.asyndgan.base.LazyList;
-import org.asyndgan.imaging.dataset.TrainingSample;
+import org.asyndgan.imaging.image.TrainingSample;
 import org.asyndgan.imaging.intensity.ClassIntensities;
 import org.asyndgan.imaging.intensity.SyntheticMedians;
 import org.asyndgan.protocol.RunSettings;

@@ -10,8 +10,8 @@ import java.util.stream.Collectors;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.format.Json;
-import org.asyndgan.imaging.dataset.ClassTable;
 import org.asyndgan.imaging.inspect.LabelLegend;
+import org.asyndgan.imaging.labels.ClassTable;
 
 /** Says which class each value of the predicted masks stands for, on the console and in a file beside them. */
 public record MaskLegend(ClassTable classes, LabelLegend legend) {

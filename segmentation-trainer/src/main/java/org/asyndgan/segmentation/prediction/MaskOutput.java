@@ -11,12 +11,12 @@ import java.util.Set;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FileErrors;
-import org.asyndgan.imaging.dataset.PngFile;
-import org.asyndgan.imaging.dataset.Scan;
-import org.asyndgan.imaging.dataset.ScanFiles;
-import org.asyndgan.imaging.dataset.ScanTree;
-import org.asyndgan.imaging.dataset.Watermark;
 import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.imaging.layout.ScanTree;
+import org.asyndgan.imaging.output.PngFile;
+import org.asyndgan.imaging.patients.Watermark;
+import org.asyndgan.imaging.scan.Scan;
+import org.asyndgan.imaging.scan.ScanFiles;
 
 /**
  * The output folder of a {@link Prediction}: where each mask goes, and what becomes of an earlier one.

@@ -3,8 +3,8 @@ package org.asyndgan.segmentation.prediction;
 import java.util.Map;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
-import org.asyndgan.imaging.dataset.Fit;
 import org.asyndgan.imaging.inspect.Grid;
+import org.asyndgan.imaging.scan.Fit;
 import org.asyndgan.protocol.RunSettings;
 
 /** What a picture shows if its size differs from that of a run's pictures. A picture does not state it. */

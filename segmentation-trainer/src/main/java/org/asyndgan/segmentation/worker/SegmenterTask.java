@@ -11,7 +11,7 @@ import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FileErrors;
 import org.asyndgan.base.FolderTree;
-import org.asyndgan.imaging.dataset.TrainingSample;
+import org.asyndgan.imaging.image.TrainingSample;
 import org.asyndgan.protocol.RoundNetwork;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SyntheticSample;

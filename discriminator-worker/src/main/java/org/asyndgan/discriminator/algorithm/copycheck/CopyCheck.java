@@ -12,7 +12,7 @@ import org.asyndgan.discriminator.algorithm.copycheck.CopyAlarm.Kind;
 import org.asyndgan.discriminator.algorithm.copycheck.CopyFinder.Finding;
 import org.asyndgan.discriminator.algorithm.copycheck.ImageIndex.Match;
 import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
-import org.asyndgan.imaging.dataset.TrainingSample;
+import org.asyndgan.imaging.image.TrainingSample;
 import org.asyndgan.protocol.CopyCheckStatus;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SyntheticBatch;

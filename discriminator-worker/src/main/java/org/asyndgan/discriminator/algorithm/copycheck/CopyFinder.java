@@ -18,8 +18,8 @@ import org.asyndgan.base.Seed;
 import org.asyndgan.discriminator.algorithm.copycheck.CopyAlarm.Kind;
 import org.asyndgan.discriminator.algorithm.copycheck.ImageIndex.Match;
 import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
-import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.Dihedral;
+import org.asyndgan.imaging.image.TrainingSample;
 import org.asyndgan.protocol.MaskUse;
 import org.asyndgan.protocol.RunSettings;
 

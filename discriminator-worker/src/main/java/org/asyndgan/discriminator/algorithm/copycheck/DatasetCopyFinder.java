@@ -3,9 +3,9 @@ package org.asyndgan.discriminator.algorithm.copycheck;
 import java.util.Optional;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
-import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.BodyMask;
 import org.asyndgan.imaging.image.Resize;
+import org.asyndgan.imaging.image.TrainingSample;
 import org.asyndgan.protocol.RunSettings;
 
 /**

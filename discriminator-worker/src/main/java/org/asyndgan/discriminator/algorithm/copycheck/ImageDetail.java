@@ -10,7 +10,7 @@ import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.asyndgan.base.FloatTensor;
-import org.asyndgan.imaging.dataset.TrainingSample;
+import org.asyndgan.imaging.image.TrainingSample;
 
 /**
  * The detail of a real image that its mask does not explain, for correlation with other images. Immutable.

@@ -16,7 +16,7 @@ import java.util.stream.IntStream;
 import org.asyndgan.base.Parallel;
 import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
 import org.asyndgan.discriminator.algorithm.secret.KeyedRandom;
-import org.asyndgan.imaging.dataset.TrainingSample;
+import org.asyndgan.imaging.image.TrainingSample;
 
 /**
  * A site's patients in two disjoint halves, each of which trains one network of the denoiser.

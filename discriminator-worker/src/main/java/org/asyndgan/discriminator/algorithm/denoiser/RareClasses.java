@@ -3,8 +3,8 @@ package org.asyndgan.discriminator.algorithm.denoiser;
 import java.util.List;
 import java.util.Set;
 import org.asyndgan.base.FloatTensor;
-import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.imaging.image.TrainingSample;
 import org.asyndgan.imaging.image.Unlabelled;
 import org.asyndgan.protocol.RunSettings;
 

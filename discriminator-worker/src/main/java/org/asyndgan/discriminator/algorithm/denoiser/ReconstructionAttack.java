@@ -11,7 +11,7 @@ import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.LazyList;
 import org.asyndgan.base.Parallel;
 import org.asyndgan.discriminator.algorithm.copycheck.CopyFinder;
-import org.asyndgan.imaging.dataset.TrainingSample;
+import org.asyndgan.imaging.image.TrainingSample;
 import org.asyndgan.nn.diffusion.Guidance;
 import org.asyndgan.nn.diffusion.NoiseSchedule;
 

@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import org.asyndgan.base.EvenlySpaced;
 import org.asyndgan.base.FloatTensor;
-import org.asyndgan.imaging.dataset.TrainingSample;
+import org.asyndgan.imaging.image.TrainingSample;
 import org.asyndgan.protocol.RunSettings;
 
 /** The two kinds of slices that are attacked separately, because a mean over both could hide that one is memorised. */

@@ -3,7 +3,7 @@ package org.asyndgan.discriminator.algorithm.gradient;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.asyndgan.base.Seed;
-import org.asyndgan.imaging.dataset.TrainingSample;
+import org.asyndgan.imaging.image.TrainingSample;
 import org.asyndgan.nn.device.DeviceSample;
 import org.asyndgan.protocol.RunSettings;
 

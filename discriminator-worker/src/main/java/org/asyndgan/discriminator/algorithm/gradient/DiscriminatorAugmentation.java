@@ -4,9 +4,9 @@ import java.util.SplittableRandom;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.method.DiscriminatorKind;
 import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
-import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.Dihedral;
 import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.imaging.image.TrainingSample;
 import org.asyndgan.nn.device.DeviceTransforms;
 import org.asyndgan.protocol.RunSettings;
 

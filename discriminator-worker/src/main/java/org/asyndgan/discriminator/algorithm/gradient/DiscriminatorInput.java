@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.asyndgan.base.FloatTensor;
-import org.asyndgan.imaging.dataset.TrainingSample;
+import org.asyndgan.imaging.image.TrainingSample;
 import org.asyndgan.imaging.image.Unlabelled;
 import org.asyndgan.networks.RunNetworks;
 import org.asyndgan.nn.architecture.InputLayout;

@@ -9,7 +9,7 @@ import java.util.random.RandomGenerator;
 import org.asyndgan.base.Prefetcher;
 import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
 import org.asyndgan.discriminator.algorithm.secret.KeyedRandom;
-import org.asyndgan.imaging.dataset.TrainingSample;
+import org.asyndgan.imaging.image.TrainingSample;
 import org.asyndgan.protocol.RunSettings;
 
 /** Selects the real samples that D is trained on. The generator cannot influence the selection. */

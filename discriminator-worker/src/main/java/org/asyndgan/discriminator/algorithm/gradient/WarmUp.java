@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.function.LongFunction;
 import java.util.random.RandomGenerator;
 import org.asyndgan.base.FloatTensor;
-import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.EightBit;
+import org.asyndgan.imaging.image.TrainingSample;
 
 /**
  * The local training of a discriminator before its first answer, so that the generator never queries weights that were

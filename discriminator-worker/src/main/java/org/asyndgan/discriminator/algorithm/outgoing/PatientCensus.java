@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.asyndgan.base.PatientMinimum;
-import org.asyndgan.imaging.dataset.SiteDataset;
 import org.asyndgan.imaging.image.FieldOfView;
 import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.imaging.prepared.SiteDataset;
 import org.asyndgan.protocol.PatientCount;
 
 /** Counts the patients whose shared masks have each class, however many pictures, volumes or slices each of them has. */

@@ -8,9 +8,9 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FloatTensor;
-import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.EightBit;
 import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.imaging.image.TrainingSample;
 import org.asyndgan.imaging.image.Unlabelled;
 import org.asyndgan.runtime.checkpoint.ScratchFile;
 

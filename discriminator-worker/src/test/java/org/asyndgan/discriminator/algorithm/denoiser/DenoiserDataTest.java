@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.within;
 import java.util.SplittableRandom;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.fixture.MaskOverlap;
-import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.imaging.image.TrainingSample;
 import org.asyndgan.imaging.image.Warp;
 import org.junit.jupiter.api.Test;
 

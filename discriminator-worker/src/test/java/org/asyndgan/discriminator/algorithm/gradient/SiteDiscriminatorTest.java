@@ -13,7 +13,7 @@ import org.asyndgan.base.FloatTensor;
 import org.asyndgan.discriminator.algorithm.LocalSite;
 import org.asyndgan.discriminator.algorithm.secret.SimulatedSecret;
 import org.asyndgan.fixture.TinySites;
-import org.asyndgan.imaging.dataset.SiteDataset;
+import org.asyndgan.imaging.prepared.SiteDataset;
 import org.asyndgan.nn.network.AdamState;
 import org.asyndgan.nn.network.Optimizer;
 import org.asyndgan.protocol.BatchId;

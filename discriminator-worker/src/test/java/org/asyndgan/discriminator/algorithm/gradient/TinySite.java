@@ -12,7 +12,7 @@ import org.asyndgan.discriminator.algorithm.secret.KeyedRandom;
 import org.asyndgan.fixture.LinearNetwork;
 import org.asyndgan.fixture.Momentum;
 import org.asyndgan.fixture.TinySites;
-import org.asyndgan.imaging.dataset.SiteDataset;
+import org.asyndgan.imaging.prepared.SiteDataset;
 import org.asyndgan.nn.network.Network;
 import org.asyndgan.nn.network.Optimizer;
 import org.asyndgan.protocol.BatchId;

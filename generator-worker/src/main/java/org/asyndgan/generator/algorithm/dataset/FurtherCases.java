@@ -13,12 +13,12 @@ import org.asyndgan.base.Seed;
 import org.asyndgan.generator.algorithm.image.Style;
 import org.asyndgan.generator.algorithm.shape.FramedMaskModel;
 import org.asyndgan.generator.algorithm.shape.MaskCheck;
-import org.asyndgan.imaging.dataset.MaskFolder;
 import org.asyndgan.imaging.image.BinaryImage;
 import org.asyndgan.imaging.image.BodyMask;
 import org.asyndgan.imaging.image.CaseMask;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.mask.MaskLimits;
+import org.asyndgan.imaging.output.MaskFolder;
 import org.asyndgan.protocol.RunSettings;
 
 /**

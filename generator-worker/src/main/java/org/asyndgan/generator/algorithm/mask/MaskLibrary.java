@@ -21,7 +21,7 @@ import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.LazyList;
 import org.asyndgan.base.PatientMinimum;
 import org.asyndgan.base.Seed;
-import org.asyndgan.imaging.dataset.Augmentation;
+import org.asyndgan.imaging.image.Augmentation;
 import org.asyndgan.imaging.image.BodyMask;
 import org.asyndgan.imaging.image.CaseMask;
 import org.asyndgan.imaging.image.Dihedral;

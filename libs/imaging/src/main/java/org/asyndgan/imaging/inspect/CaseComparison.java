@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.asyndgan.base.EvenlySpaced;
-import org.asyndgan.imaging.dataset.CaseFiles;
-import org.asyndgan.imaging.dataset.SiteFolder;
-import org.asyndgan.imaging.dataset.Warning;
-import org.asyndgan.imaging.dataset.WarningCode;
+import org.asyndgan.imaging.layout.SiteFolder;
+import org.asyndgan.imaging.patients.CaseFiles;
+import org.asyndgan.imaging.problem.Warning;
+import org.asyndgan.imaging.problem.WarningCode;
 import org.asyndgan.imaging.profile.ClassProfile;
 
 /**

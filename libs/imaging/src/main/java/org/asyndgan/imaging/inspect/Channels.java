@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.asyndgan.imaging.dataset.Modality;
-import org.asyndgan.imaging.dataset.Names;
+import org.asyndgan.imaging.names.Names;
+import org.asyndgan.imaging.scan.Modality;
 import org.asyndgan.imaging.volume.Plane;
 
 /** Merges the channels of cases that may differ in which they have. Of two spellings, the earlier one wins. */

@@ -4,11 +4,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import org.asyndgan.imaging.dataset.ClassTable;
-import org.asyndgan.imaging.dataset.DatasetFolder;
-import org.asyndgan.imaging.dataset.SiteFolder;
-import org.asyndgan.imaging.dataset.Warning;
-import org.asyndgan.imaging.dataset.WarningCode;
+import org.asyndgan.imaging.labels.ClassTable;
+import org.asyndgan.imaging.layout.DatasetFolder;
+import org.asyndgan.imaging.layout.SiteFolder;
+import org.asyndgan.imaging.problem.Warning;
+import org.asyndgan.imaging.problem.WarningCode;
 
 /** Checks class names and mask colours, which each site numbers on its own, against the values and across sites. */
 final class ClassNameCheck {

@@ -9,10 +9,10 @@ import java.util.TreeMap;
 import java.util.function.IntToDoubleFunction;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
-import org.asyndgan.imaging.dataset.Modality;
-import org.asyndgan.imaging.dataset.Scan;
 import org.asyndgan.imaging.profile.ClassProfile;
 import org.asyndgan.imaging.profile.Measure;
+import org.asyndgan.imaging.scan.Modality;
+import org.asyndgan.imaging.scan.Scan;
 
 /**
  * Sums over the pixels of one class in a slice, a case or a patient.

@@ -9,14 +9,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.asyndgan.base.PatientMinimum;
-import org.asyndgan.imaging.dataset.ClassTable;
-import org.asyndgan.imaging.dataset.Scan;
-import org.asyndgan.imaging.dataset.Warning;
-import org.asyndgan.imaging.dataset.WarningCode;
 import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.imaging.labels.ClassTable;
+import org.asyndgan.imaging.problem.Warning;
+import org.asyndgan.imaging.problem.WarningCode;
 import org.asyndgan.imaging.profile.ClassProfile;
 import org.asyndgan.imaging.profile.ClassProfileText;
 import org.asyndgan.imaging.profile.RunProfile;
+import org.asyndgan.imaging.scan.Scan;
 
 /** Compares data with a run, as {@code inspect} compares two sites, wherever it meets the run, its data set or one of its networks. */
 public record Conventions(RunProfile run) {

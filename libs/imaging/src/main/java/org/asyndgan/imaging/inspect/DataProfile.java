@@ -16,12 +16,12 @@ import java.util.stream.IntStream;
 import org.asyndgan.base.ChannelLimit;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.PatientMinimum;
-import org.asyndgan.imaging.dataset.Augmentation;
-import org.asyndgan.imaging.dataset.ClassTable;
-import org.asyndgan.imaging.dataset.DatasetException;
-import org.asyndgan.imaging.dataset.Modality;
+import org.asyndgan.imaging.image.Augmentation;
 import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.imaging.labels.ClassTable;
+import org.asyndgan.imaging.problem.DatasetException;
 import org.asyndgan.imaging.profile.ClassProfile;
+import org.asyndgan.imaging.scan.Modality;
 import org.asyndgan.imaging.volume.Plane;
 
 /**

@@ -6,10 +6,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import org.asyndgan.imaging.dataset.CaseFiles;
-import org.asyndgan.imaging.dataset.Split;
-import org.asyndgan.imaging.dataset.Warning;
-import org.asyndgan.imaging.dataset.WarningCode;
+import org.asyndgan.imaging.patients.CaseFiles;
+import org.asyndgan.imaging.patients.Split;
+import org.asyndgan.imaging.problem.Warning;
+import org.asyndgan.imaging.problem.WarningCode;
 
 /** Finds duplicate images and shared masks by hashing their pixels. Constant images are not counted as duplicates. */
 final class DuplicateImages {

@@ -8,9 +8,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import org.asyndgan.imaging.dataset.CaseFiles;
-import org.asyndgan.imaging.dataset.SiteFolder;
-import org.asyndgan.imaging.dataset.Split;
+import org.asyndgan.imaging.layout.SiteFolder;
+import org.asyndgan.imaging.patients.CaseFiles;
+import org.asyndgan.imaging.patients.Split;
 import org.asyndgan.imaging.volume.Plane;
 
 /** Collects the {@link SiteProfile} of one site, case by case. */

@@ -10,16 +10,16 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.asyndgan.base.PatientMinimum;
-import org.asyndgan.imaging.dataset.Augmentation;
-import org.asyndgan.imaging.dataset.CaseFiles;
-import org.asyndgan.imaging.dataset.DatasetFolder;
-import org.asyndgan.imaging.dataset.Modality;
-import org.asyndgan.imaging.dataset.SiteFolder;
-import org.asyndgan.imaging.dataset.SiteName;
-import org.asyndgan.imaging.dataset.SkippedFiles;
-import org.asyndgan.imaging.dataset.Split;
-import org.asyndgan.imaging.dataset.Warning;
-import org.asyndgan.imaging.dataset.WarningCode;
+import org.asyndgan.imaging.image.Augmentation;
+import org.asyndgan.imaging.layout.DatasetFolder;
+import org.asyndgan.imaging.layout.SiteFolder;
+import org.asyndgan.imaging.layout.SkippedFiles;
+import org.asyndgan.imaging.names.SiteName;
+import org.asyndgan.imaging.patients.CaseFiles;
+import org.asyndgan.imaging.patients.Split;
+import org.asyndgan.imaging.problem.Warning;
+import org.asyndgan.imaging.problem.WarningCode;
+import org.asyndgan.imaging.scan.Modality;
 import org.asyndgan.imaging.volume.Plane;
 
 /**

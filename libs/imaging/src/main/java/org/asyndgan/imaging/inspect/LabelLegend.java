@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
-import org.asyndgan.imaging.dataset.ClassTable;
-import org.asyndgan.imaging.dataset.LabelMapping;
+import org.asyndgan.imaging.labels.ClassTable;
+import org.asyndgan.imaging.labels.LabelMapping;
 import org.asyndgan.imaging.volume.Listing;
 
 /**

@@ -1,7 +1,7 @@
 package org.asyndgan.imaging.inspect;
 
 import java.util.Collection;
-import org.asyndgan.imaging.dataset.Augmentation;
+import org.asyndgan.imaging.image.Augmentation;
 import org.asyndgan.imaging.profile.ProfileLimits;
 
 /**

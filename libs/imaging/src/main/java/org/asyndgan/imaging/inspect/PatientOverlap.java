@@ -14,14 +14,14 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.asyndgan.imaging.dataset.CaseFiles;
-import org.asyndgan.imaging.dataset.DatasetFolder;
-import org.asyndgan.imaging.dataset.Names;
-import org.asyndgan.imaging.dataset.PatientNames;
-import org.asyndgan.imaging.dataset.SiteFolder;
-import org.asyndgan.imaging.dataset.Split;
-import org.asyndgan.imaging.dataset.Warning;
-import org.asyndgan.imaging.dataset.WarningCode;
+import org.asyndgan.imaging.layout.DatasetFolder;
+import org.asyndgan.imaging.layout.SiteFolder;
+import org.asyndgan.imaging.names.Names;
+import org.asyndgan.imaging.patients.CaseFiles;
+import org.asyndgan.imaging.patients.PatientNames;
+import org.asyndgan.imaging.patients.Split;
+import org.asyndgan.imaging.problem.Warning;
+import org.asyndgan.imaging.problem.WarningCode;
 import org.asyndgan.imaging.volume.Listing;
 
 /** Detects patient leakage between training and test, within and across sites. */

@@ -13,15 +13,15 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.asyndgan.base.PatientMinimum;
-import org.asyndgan.imaging.dataset.ClassTable;
-import org.asyndgan.imaging.dataset.DatasetSettings;
-import org.asyndgan.imaging.dataset.Fit;
-import org.asyndgan.imaging.dataset.Modality;
-import org.asyndgan.imaging.dataset.Names;
-import org.asyndgan.imaging.dataset.Warning;
-import org.asyndgan.imaging.dataset.WarningCode;
+import org.asyndgan.imaging.labels.ClassTable;
+import org.asyndgan.imaging.names.Names;
+import org.asyndgan.imaging.problem.Warning;
+import org.asyndgan.imaging.problem.WarningCode;
 import org.asyndgan.imaging.profile.ClassProfile;
 import org.asyndgan.imaging.profile.Measure;
+import org.asyndgan.imaging.scan.DatasetSettings;
+import org.asyndgan.imaging.scan.Fit;
+import org.asyndgan.imaging.scan.Modality;
 
 /** The warnings that follow from the sites' profiles alone, so that {@code plan} and {@code inspect} share them. */
 public final class ProfileChecks {

@@ -10,9 +10,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.asyndgan.imaging.dataset.LabelMapping;
-import org.asyndgan.imaging.dataset.Warning;
-import org.asyndgan.imaging.dataset.WarningCode;
+import org.asyndgan.imaging.labels.LabelMapping;
+import org.asyndgan.imaging.problem.Warning;
+import org.asyndgan.imaging.problem.WarningCode;
 import org.asyndgan.imaging.profile.ClassProfile;
 
 /**

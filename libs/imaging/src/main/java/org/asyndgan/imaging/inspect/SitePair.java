@@ -16,10 +16,10 @@ import java.util.function.ToDoubleFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.asyndgan.imaging.dataset.Modality;
-import org.asyndgan.imaging.dataset.WarningCode;
+import org.asyndgan.imaging.problem.WarningCode;
 import org.asyndgan.imaging.profile.ClassProfile;
 import org.asyndgan.imaging.profile.Measure;
+import org.asyndgan.imaging.scan.Modality;
 
 /**
  * Explains how a site differs from another one or from a run, or how a case differs from its site's others.

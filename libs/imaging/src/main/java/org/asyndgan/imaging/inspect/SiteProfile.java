@@ -12,12 +12,12 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.PatientMinimum;
-import org.asyndgan.imaging.dataset.DatasetException;
-import org.asyndgan.imaging.dataset.LabelMapping;
-import org.asyndgan.imaging.dataset.Modality;
 import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.imaging.labels.LabelMapping;
+import org.asyndgan.imaging.problem.DatasetException;
 import org.asyndgan.imaging.profile.ClassProfile;
 import org.asyndgan.imaging.profile.Measure;
+import org.asyndgan.imaging.scan.Modality;
 import org.asyndgan.imaging.volume.Plane;
 
 /**

@@ -12,17 +12,17 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.PatientMinimum;
-import org.asyndgan.imaging.dataset.CaseFiles;
-import org.asyndgan.imaging.dataset.ClassTable;
-import org.asyndgan.imaging.dataset.DatasetException;
-import org.asyndgan.imaging.dataset.LabelMapping;
-import org.asyndgan.imaging.dataset.LabelReader;
-import org.asyndgan.imaging.dataset.LabelSurvey;
-import org.asyndgan.imaging.dataset.SiteFolder;
-import org.asyndgan.imaging.dataset.Split;
-import org.asyndgan.imaging.dataset.Warning;
-import org.asyndgan.imaging.dataset.WarningCode;
 import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.imaging.labels.ClassTable;
+import org.asyndgan.imaging.labels.LabelMapping;
+import org.asyndgan.imaging.labels.LabelReader;
+import org.asyndgan.imaging.labels.LabelSurvey;
+import org.asyndgan.imaging.layout.SiteFolder;
+import org.asyndgan.imaging.patients.CaseFiles;
+import org.asyndgan.imaging.patients.Split;
+import org.asyndgan.imaging.problem.DatasetException;
+import org.asyndgan.imaging.problem.Warning;
+import org.asyndgan.imaging.problem.WarningCode;
 
 /** Accumulates the statistics and warnings of one site, case by case. */
 public final class SiteSurvey {

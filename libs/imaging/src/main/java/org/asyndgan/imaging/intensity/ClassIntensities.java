@@ -17,19 +17,19 @@ import org.asyndgan.base.EvenlySpaced;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.LazyList;
 import org.asyndgan.base.Parallel;
-import org.asyndgan.imaging.dataset.CaseFiles;
-import org.asyndgan.imaging.dataset.ClassTable;
-import org.asyndgan.imaging.dataset.DatasetSettings;
-import org.asyndgan.imaging.dataset.IntensityCurve;
-import org.asyndgan.imaging.dataset.LabelReader;
-import org.asyndgan.imaging.dataset.LoadedCase;
-import org.asyndgan.imaging.dataset.Scan;
-import org.asyndgan.imaging.dataset.SiteFolder;
-import org.asyndgan.imaging.dataset.Split;
-import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.EightBit;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.image.Resize;
+import org.asyndgan.imaging.image.TrainingSample;
+import org.asyndgan.imaging.labels.ClassTable;
+import org.asyndgan.imaging.labels.LabelReader;
+import org.asyndgan.imaging.layout.SiteFolder;
+import org.asyndgan.imaging.patients.CaseFiles;
+import org.asyndgan.imaging.patients.Split;
+import org.asyndgan.imaging.prepared.LoadedCase;
+import org.asyndgan.imaging.scan.DatasetSettings;
+import org.asyndgan.imaging.scan.IntensityCurve;
+import org.asyndgan.imaging.scan.Scan;
 
 /**
  * The intensities within each labelled class, for some real patients or synthetic cases. All of these count alike,

@@ -6,11 +6,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalDouble;
 import org.asyndgan.base.PatientMinimum;
-import org.asyndgan.imaging.dataset.ClassTable;
-import org.asyndgan.imaging.dataset.DatasetSettings;
-import org.asyndgan.imaging.dataset.Modality;
 import org.asyndgan.imaging.intensity.ClassIntensities.Summary;
 import org.asyndgan.imaging.intensity.SyntheticMedians.Median;
+import org.asyndgan.imaging.labels.ClassTable;
+import org.asyndgan.imaging.scan.DatasetSettings;
+import org.asyndgan.imaging.scan.Modality;
 
 /**
  * Compares the median of each class in a site's real images with that in synthetic ones. The rows are patient data.

@@ -2,8 +2,8 @@ package org.asyndgan.imaging.profile;
 
 import java.util.Map;
 import java.util.Set;
-import org.asyndgan.imaging.dataset.ClassTable;
-import org.asyndgan.imaging.dataset.DatasetSettings;
+import org.asyndgan.imaging.labels.ClassTable;
+import org.asyndgan.imaging.scan.DatasetSettings;
 
 /**
  * How a run's classes are numbered and what they look like.

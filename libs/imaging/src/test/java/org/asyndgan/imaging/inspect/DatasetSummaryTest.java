@@ -7,11 +7,11 @@ import static org.assertj.core.api.Assertions.within;
 
 import java.nio.file.Path;
 import java.util.Arrays;
-import org.asyndgan.imaging.dataset.DatasetException;
-import org.asyndgan.imaging.dataset.DatasetFolder;
-import org.asyndgan.imaging.dataset.Modality;
-import org.asyndgan.imaging.dataset.Split;
-import org.asyndgan.imaging.dataset.TestImages;
+import org.asyndgan.imaging.layout.DatasetFolder;
+import org.asyndgan.imaging.patients.Split;
+import org.asyndgan.imaging.prepared.TestImages;
+import org.asyndgan.imaging.problem.DatasetException;
+import org.asyndgan.imaging.scan.Modality;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

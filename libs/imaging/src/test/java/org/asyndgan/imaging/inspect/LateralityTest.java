@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.function.Supplier;
-import org.asyndgan.imaging.dataset.Augmentation;
+import org.asyndgan.imaging.image.Augmentation;
 import org.asyndgan.imaging.image.RawImage;
 import org.asyndgan.imaging.volume.Plane;
 import org.junit.jupiter.api.Test;

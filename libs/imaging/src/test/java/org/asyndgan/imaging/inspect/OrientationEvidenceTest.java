@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.SplittableRandom;
-import org.asyndgan.imaging.dataset.Augmentation;
-import org.asyndgan.imaging.dataset.DatasetFolder;
+import org.asyndgan.imaging.image.Augmentation;
 import org.asyndgan.imaging.image.RawImage;
+import org.asyndgan.imaging.layout.DatasetFolder;
 import org.junit.jupiter.api.Test;
 
 class OrientationEvidenceTest {

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import org.asyndgan.imaging.dataset.SiteName;
+import org.asyndgan.imaging.names.SiteName;
 import org.asyndgan.protocol.FoldRecord;
 import org.asyndgan.protocol.RoundNetwork;
 import org.asyndgan.protocol.RoundReply;

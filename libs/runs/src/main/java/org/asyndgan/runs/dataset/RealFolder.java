@@ -17,16 +17,16 @@ import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FolderTree;
 import org.asyndgan.base.Parallel;
 import org.asyndgan.base.PrivateFiles;
-import org.asyndgan.imaging.dataset.CaseFiles;
-import org.asyndgan.imaging.dataset.LabelReader;
-import org.asyndgan.imaging.dataset.LoadedCase;
-import org.asyndgan.imaging.dataset.PngFile;
-import org.asyndgan.imaging.dataset.Scan;
-import org.asyndgan.imaging.dataset.SiteFolder;
-import org.asyndgan.imaging.dataset.Split;
 import org.asyndgan.imaging.file.Csv;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.image.Unlabelled;
+import org.asyndgan.imaging.labels.LabelReader;
+import org.asyndgan.imaging.layout.SiteFolder;
+import org.asyndgan.imaging.output.PngFile;
+import org.asyndgan.imaging.patients.CaseFiles;
+import org.asyndgan.imaging.patients.Split;
+import org.asyndgan.imaging.prepared.LoadedCase;
+import org.asyndgan.imaging.scan.Scan;
 import org.asyndgan.protocol.RunSettings;
 
 /**

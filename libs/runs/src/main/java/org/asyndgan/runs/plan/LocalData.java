@@ -13,21 +13,21 @@ import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FileErrors;
 import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
 import org.asyndgan.discriminator.worker.DiscriminatorWorker;
-import org.asyndgan.imaging.dataset.CaseCache;
-import org.asyndgan.imaging.dataset.ClassTable;
-import org.asyndgan.imaging.dataset.DatasetFolder;
-import org.asyndgan.imaging.dataset.DatasetSettings;
-import org.asyndgan.imaging.dataset.LabelMapping;
-import org.asyndgan.imaging.dataset.Modality;
-import org.asyndgan.imaging.dataset.Preparation;
-import org.asyndgan.imaging.dataset.SiteDataset;
-import org.asyndgan.imaging.dataset.SiteFolder;
-import org.asyndgan.imaging.dataset.Split;
 import org.asyndgan.imaging.inspect.CaseFacts;
 import org.asyndgan.imaging.inspect.DatasetSummary;
 import org.asyndgan.imaging.inspect.Inspection;
 import org.asyndgan.imaging.inspect.NameCheck;
 import org.asyndgan.imaging.inspect.ProfileChecks;
+import org.asyndgan.imaging.labels.ClassTable;
+import org.asyndgan.imaging.labels.LabelMapping;
+import org.asyndgan.imaging.layout.DatasetFolder;
+import org.asyndgan.imaging.layout.SiteFolder;
+import org.asyndgan.imaging.patients.Split;
+import org.asyndgan.imaging.prepared.CaseCache;
+import org.asyndgan.imaging.prepared.Preparation;
+import org.asyndgan.imaging.prepared.SiteDataset;
+import org.asyndgan.imaging.scan.DatasetSettings;
+import org.asyndgan.imaging.scan.Modality;
 import org.asyndgan.imaging.volume.Plane;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SiteId;
@@ -58,7 +58,7 @@ public final class LocalData {
      * Opens the run's data set, freezing the user's data on the first start.
      *
      * @param plane the plane in which volumes are sliced; {@link Plane#NONE} for that of their acquisition
-     * @throws org.asyndgan.imaging.dataset.DatasetException if a folder or file is invalid
+     * @throws org.asyndgan.imaging.problem.DatasetException if a folder or file is invalid
      * @throws CodedException ADG-624 if it cannot be saved, ADG-711 if a file has changed, ADG-208 if there are no
      *     training or test images
      */

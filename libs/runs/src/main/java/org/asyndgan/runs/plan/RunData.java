@@ -18,11 +18,11 @@ import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FolderTree;
 import org.asyndgan.base.Progress;
 import org.asyndgan.base.Sha256;
-import org.asyndgan.imaging.dataset.CaseFiles;
-import org.asyndgan.imaging.dataset.DatasetFolder;
-import org.asyndgan.imaging.dataset.FileList;
-import org.asyndgan.imaging.dataset.FrozenSite;
-import org.asyndgan.imaging.dataset.SiteFolder;
+import org.asyndgan.imaging.layout.DatasetFolder;
+import org.asyndgan.imaging.layout.FileList;
+import org.asyndgan.imaging.layout.FrozenSite;
+import org.asyndgan.imaging.layout.SiteFolder;
+import org.asyndgan.imaging.patients.CaseFiles;
 import org.asyndgan.imaging.volume.Listing;
 
 /**

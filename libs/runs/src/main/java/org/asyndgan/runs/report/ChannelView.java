@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.DoubleUnaryOperator;
 import org.asyndgan.base.FloatTensor;
-import org.asyndgan.imaging.dataset.IntensityCurve;
-import org.asyndgan.imaging.dataset.Modality;
 import org.asyndgan.imaging.image.IntensityWindow;
+import org.asyndgan.imaging.scan.IntensityCurve;
+import org.asyndgan.imaging.scan.Modality;
 import org.asyndgan.protocol.RunSettings;
 
 /**

@@ -10,13 +10,13 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.asyndgan.base.LazyList;
-import org.asyndgan.imaging.dataset.SiteFolder;
-import org.asyndgan.imaging.dataset.TrainingSample;
+import org.asyndgan.imaging.image.TrainingSample;
 import org.asyndgan.imaging.intensity.ClassIntensities;
 import org.asyndgan.imaging.intensity.IntensityComparison;
 import org.asyndgan.imaging.intensity.IntensityComparison.Row;
 import org.asyndgan.imaging.intensity.IntensityVerdict;
 import org.asyndgan.imaging.intensity.SyntheticMedians;
+import org.asyndgan.imaging.layout.SiteFolder;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.segmentation.evaluation.TextTable;
 

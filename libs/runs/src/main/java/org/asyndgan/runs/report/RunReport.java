@@ -16,7 +16,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.format.Json;
-import org.asyndgan.imaging.dataset.SiteFolder;
+import org.asyndgan.imaging.layout.SiteFolder;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.runs.dataset.Versions;
 import org.asyndgan.runs.plan.RunFolder;

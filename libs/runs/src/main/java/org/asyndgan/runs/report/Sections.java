@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.function.IntUnaryOperator;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.LazyList;
-import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.imaging.image.TrainingSample;
 
 /** Cuts a case in its three planes, through its slice with most labels, and the fullest row and column of that slice. */
 public final class Sections {

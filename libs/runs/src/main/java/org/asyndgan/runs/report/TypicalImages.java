@@ -8,7 +8,7 @@ import java.util.Random;
 import java.util.stream.IntStream;
 import org.asyndgan.base.EvenlySpaced;
 import org.asyndgan.base.LazyList;
-import org.asyndgan.imaging.dataset.TrainingSample;
+import org.asyndgan.imaging.image.TrainingSample;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.segmentation.evaluation.TextTable;
 

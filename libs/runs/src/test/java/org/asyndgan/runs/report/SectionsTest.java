@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.LazyList;
-import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.imaging.image.TrainingSample;
 import org.junit.jupiter.api.Test;
 
 class SectionsTest {

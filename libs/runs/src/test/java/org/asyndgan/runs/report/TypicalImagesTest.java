@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.asyndgan.base.FloatTensor;
-import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.imaging.image.TrainingSample;
 import org.asyndgan.protocol.RunSettings;
 import org.junit.jupiter.api.Test;
 

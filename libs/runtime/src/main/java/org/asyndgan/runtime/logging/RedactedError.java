@@ -8,7 +8,7 @@ import java.util.Set;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.PrivateNames;
-import org.asyndgan.imaging.dataset.DatasetException;
+import org.asyndgan.imaging.problem.DatasetException;
 
 /**
  * Stands for an exception in a log, with its class, its stack trace and its causes. The message is kept only if it is

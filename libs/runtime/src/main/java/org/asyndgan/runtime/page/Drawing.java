@@ -5,9 +5,9 @@ import java.util.Optional;
 import java.util.function.IntBinaryOperator;
 import java.util.stream.Stream;
 import org.asyndgan.base.FloatTensor;
-import org.asyndgan.imaging.dataset.PngFile;
 import org.asyndgan.imaging.image.EightBit;
 import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.imaging.output.PngFile;
 import org.asyndgan.protocol.RunSettings;
 
 /** Renders images and masks as PNG files, with the {@link ClassColours} of a run. */

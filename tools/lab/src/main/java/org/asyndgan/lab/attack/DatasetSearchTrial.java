@@ -8,11 +8,11 @@ import org.asyndgan.base.EvenlySpaced;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.discriminator.algorithm.copycheck.DatasetCopyFinder;
 import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
-import org.asyndgan.imaging.dataset.TrainingSample;
 import org.asyndgan.imaging.image.Crop;
 import org.asyndgan.imaging.image.Dihedral;
 import org.asyndgan.imaging.image.DraftGrid;
 import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.imaging.image.TrainingSample;
 import org.asyndgan.protocol.MaskUse;
 import org.asyndgan.protocol.RunSettings;
 

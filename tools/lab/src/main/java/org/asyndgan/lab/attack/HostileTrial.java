@@ -11,7 +11,7 @@ import org.asyndgan.base.FloatTensor;
 import org.asyndgan.cli.progress.Screen;
 import org.asyndgan.cli.run.WorkerCommands;
 import org.asyndgan.discriminator.algorithm.round.RoundData;
-import org.asyndgan.imaging.dataset.SiteFolder;
+import org.asyndgan.imaging.layout.SiteFolder;
 import org.asyndgan.lab.attack.HostileRounds.Attack;
 import org.asyndgan.lab.attack.HostileRounds.Outcome;
 import org.asyndgan.lab.attack.HostileRounds.Site;

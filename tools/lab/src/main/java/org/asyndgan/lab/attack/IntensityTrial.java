@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import org.asyndgan.base.PatientMinimum;
 import org.asyndgan.base.Seed;
-import org.asyndgan.imaging.dataset.SiteFolder;
 import org.asyndgan.imaging.intensity.ClassChannel;
 import org.asyndgan.imaging.intensity.ClassIntensities;
 import org.asyndgan.imaging.intensity.ClassIntensities.Summary;
@@ -15,6 +14,7 @@ import org.asyndgan.imaging.intensity.IntensityComparison;
 import org.asyndgan.imaging.intensity.IntensityVerdict;
 import org.asyndgan.imaging.intensity.SyntheticMedians;
 import org.asyndgan.imaging.intensity.SyntheticMedians.Median;
+import org.asyndgan.imaging.layout.SiteFolder;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.segmentation.evaluation.TextTable;
 

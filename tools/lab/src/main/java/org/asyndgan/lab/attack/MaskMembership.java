@@ -15,10 +15,10 @@ import java.util.stream.Stream;
 import org.apache.commons.math3.stat.regression.SimpleRegression;
 import org.asyndgan.base.EvenlySpaced;
 import org.asyndgan.discriminator.attack.Attack;
-import org.asyndgan.imaging.dataset.SiteDataset;
-import org.asyndgan.imaging.dataset.Split;
 import org.asyndgan.imaging.image.CaseMask;
 import org.asyndgan.imaging.image.ClassLayout;
+import org.asyndgan.imaging.patients.Split;
+import org.asyndgan.imaging.prepared.SiteDataset;
 
 /**
  * Membership inference by an attacker who has a patient's real mask and the masks of the synthetic data set.

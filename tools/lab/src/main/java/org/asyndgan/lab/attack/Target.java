@@ -2,7 +2,7 @@ package org.asyndgan.lab.attack;
 
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.Seed;
-import org.asyndgan.imaging.dataset.TrainingSample;
+import org.asyndgan.imaging.image.TrainingSample;
 
 /**
  * An image that an attacker tries to reconstruct from its mask.

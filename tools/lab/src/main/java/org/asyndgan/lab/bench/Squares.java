@@ -2,7 +2,7 @@ package org.asyndgan.lab.bench;
 
 import java.nio.file.Path;
 import java.util.SplittableRandom;
-import org.asyndgan.imaging.dataset.PngFile;
+import org.asyndgan.imaging.output.PngFile;
 
 /** Generates test data: greyscale images of a bright square on a noisy background, and their masks. */
 public final class Squares {

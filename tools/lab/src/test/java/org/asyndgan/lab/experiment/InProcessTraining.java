@@ -5,8 +5,8 @@ import org.asyndgan.cli.run.InProcessRun;
 import org.asyndgan.discriminator.algorithm.LocalSite;
 import org.asyndgan.generator.algorithm.folding.CentralGenerator;
 import org.asyndgan.generator.algorithm.folding.GeneratorObserver;
-import org.asyndgan.imaging.dataset.SiteDataset;
-import org.asyndgan.imaging.dataset.TrainingSample;
+import org.asyndgan.imaging.image.TrainingSample;
+import org.asyndgan.imaging.prepared.SiteDataset;
 import org.asyndgan.nn.network.Network;
 import org.asyndgan.protocol.RunSettings;
 

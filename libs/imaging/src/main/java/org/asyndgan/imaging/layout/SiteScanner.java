@@ -1,0 +1,305 @@
+package org.asyndgan.imaging.layout;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.imaging.labels.ColourTable;
+import org.asyndgan.imaging.labels.LabelMapping;
+import org.asyndgan.imaging.patients.CaseFiles;
+import org.asyndgan.imaging.patients.HeldOut;
+import org.asyndgan.imaging.patients.NearDuplicates;
+import org.asyndgan.imaging.patients.PatientCheck;
+import org.asyndgan.imaging.patients.PatientGroups;
+import org.asyndgan.imaging.patients.Split;
+import org.asyndgan.imaging.patients.Watermark;
+import org.asyndgan.imaging.problem.DatasetException;
+import org.asyndgan.imaging.scan.ScanFiles;
+import org.asyndgan.imaging.volume.FileFormats;
+import org.asyndgan.imaging.volume.Listing;
+import org.asyndgan.imaging.volume.VolumeFiles;
+
+/** Matches a site's images and labels by {@linkplain LabelPairing base name}, and counts skipped files. Use only once. */
+final class SiteScanner {
+
+    private final Path folder;
+    private final Optional<Manifest> manifest;
+    private final boolean isOfRun;
+    private final SkippedFiles.Count skipped = new SkippedFiles.Count();
+    private final List<Path> unsupported = new ArrayList<>();
+
+    /** The case's name for each DICOM series that lies in a subfolder of its case. */
+    private final Map<Path, String> nested = new HashMap<>();
+
+    private final Map<String, Path> labels;
+    private final Map<String, ScanFiles> images;
+    private final DatasetJson declared;
+
+    /** Lists a site's folder; the manifest has only that site's rows. */
+    SiteScanner(Path folder, Optional<Manifest> manifest) {
+        this.folder = folder;
+        this.manifest = manifest;
+        this.isOfRun = manifest.filter(Manifest::isOfRun).isPresent();
+        this.declared = isOfRun ? DatasetJson.asWritten(folder) : DatasetJson.in(folder);
+        List<Path> imageFiles = entries("images");
+        Map<String, Path> byName = new TreeMap<>();
+        for (Path label : entries("labels")) {
+            String name = ScanFiles.baseName(label).orElse(Listing.name(label));
+            Path duplicate = byName.put(name, label);
+            if (duplicate != null) {
+                throw ScanFiles.duplicate(duplicate, label);
+            }
+        }
+        boolean isNnUnet = NnUnet.isOne(folder);
+        LabelPairing pairing = new LabelPairing(byName);
+        this.images = ScanFiles.group(
+                imageFiles,
+                this::baseName,
+                name -> IntStream.range(0, 10).noneMatch(c -> pairing.hasLabel(name + "_000" + c))
+                        && (isNnUnet || pairing.hasLabel(name)),
+                declared.channelNames());
+        this.labels = pairing.byImage(images.keySet());
+        countBeside();
+    }
+
+    private String baseName(Path image) {
+        return nested.containsKey(image)
+                ? nested.get(image)
+                : ScanFiles.baseName(image).orElseThrow();
+    }
+
+    SiteFolder scan(String called, HeldOut heldOut) {
+        if (images.isEmpty()) {
+            throw new DatasetException(
+                    ErrorCode.NO_IMAGES,
+                    "Folder " + sub("images") + " contains no image"
+                            + unsupported(path -> path.startsWith(sub("images")) && !Listing.isHidden(path))
+                                    .map(SiteScanner::howToConvert)
+                                    .orElse(". The supported formats are " + FileFormats.names() + "."));
+        }
+        List<CaseFiles> found = NearDuplicates.grouped(PatientGroups.byDicomId(
+                manifest.isPresent() ? PatientGroups.byName(real(listed(called, manifest.get()))) : real(paired())));
+        if (!isOfRun) {
+            PatientCheck.requireDistinct(NnUnet.site(folder, called), found);
+        }
+        Set<String> tested = heldOut.ofSite(
+                NnUnet.site(folder, called),
+                found.stream().filter(files -> files.split() == null).toList());
+        List<CaseFiles> cases = found.stream()
+                .map(files -> files.split() != null
+                        ? files
+                        : files.with(tested.contains(files.group()) ? Split.TEST : Split.TRAIN))
+                .toList();
+        return new SiteFolder(
+                folder,
+                NnUnet.site(folder, called),
+                cases,
+                LabelMapping.NONE,
+                Structures.infer(
+                        declared.withClasses(
+                                ColourTable.in(folder).map(ColourTable::names).orElse(Map.of())),
+                        cases),
+                skipped.total(manifest.map(Manifest::unusedColumns).orElse(List.of())));
+    }
+
+    /** Skips the cases that AsynDGAN has made, before anything splits or counts them. */
+    private List<CaseFiles> real(List<CaseFiles> cases) {
+        List<CaseFiles> real = new ArrayList<>();
+        for (CaseFiles files : cases) {
+            switch (Watermark.originOf(files)) {
+                case USER -> real.add(files);
+                case UNDECIDED -> skipped.addUndecided(files.name());
+                case OWN_OUTPUT -> skipped.addOwnOutput(files.name());
+            }
+        }
+        if (real.isEmpty()) {
+            throw new DatasetException(
+                    ErrorCode.NO_IMAGES,
+                    "All " + cases.size() + " cases in " + folder + " " + SkippedFiles.OWN_OUTPUT
+                            + " Use a folder with real cases instead, or move this one away from the other sites. "
+                            + SkippedFiles.HOW_TO_USE);
+        }
+        return real;
+    }
+
+    /** Returns all cases. Their split is null unless their folder implies one. */
+    private List<CaseFiles> paired() {
+        labels.forEach((name, label) -> {
+            if (!images.containsKey(name)) {
+                throw unpaired("Label " + label, "image", name);
+            }
+        });
+        return images.values().stream()
+                .map(scan -> caseOf(scan, Optional.empty(), Map.of()))
+                .toList();
+    }
+
+    private CaseFiles caseOf(ScanFiles scan, Optional<Split> split, Map<String, String> metadata) {
+        String name = scan.name().substring(scan.name().lastIndexOf('/') + 1);
+        if (!labels.containsKey(name)) {
+            throw unpaired("Image " + scan.first(), "label", name);
+        }
+        Split known = split.or(() -> NnUnet.split(folder, scan.first())).orElse(null);
+        var files = new CaseFiles(scan, labels.get(name), known, metadata, name);
+        return files.inGroup(files.namedPatient());
+    }
+
+    private DatasetException unpaired(String subject, String lacking, String name) {
+        Optional<Path> other =
+                unsupported(path -> path.getParent().getFileName().toString().startsWith(lacking)
+                        && new LabelPairing(Map.of(Listing.name(path).replaceFirst("\\.\\D.*", ""), path))
+                                .hasLabel(name));
+        return new DatasetException(
+                ErrorCode.UNPAIRED_FILE,
+                subject + " has no " + lacking + " named " + name + " in " + sub(lacking + "s")
+                        + other.map(SiteScanner::howToConvert)
+                                .orElse(
+                                        ". Rename the files of a case alike (the label CASE, and the image CASE or its channels"
+                                                + " CASE_0000, CASE_0001 and so on), or add the missing one. A manifest.csv can leave files out."));
+    }
+
+    private Optional<Path> unsupported(Predicate<Path> matches) {
+        return unsupported.stream().filter(matches).findFirst();
+    }
+
+    /** Completes a message about a missing file, in whose place there is an unsupported entry. */
+    private static String howToConvert(Path entry) {
+        String only = " in a supported format, only " + entry.getFileName();
+        if (Files.isDirectory(entry) && Listing.all(entry).stream().anyMatch(FileFormats::isPicture)) {
+            return only + ", a folder of pictures. Stack slices into one volume, " + entry.getFileName()
+                    + ".nii.gz, as docs/troubleshooting.md shows under ADG-204, and check it with inspect --sheet."
+                    + " Otherwise use one picture per case, without subfolders.";
+        }
+        List<Path> series = nestedSeries(entry);
+        if (!series.isEmpty()) {
+            return only + ", a folder with the DICOM series "
+                    + Listing.some(series.stream()
+                            .map(one -> entry.relativize(one).toString())
+                            .toList()) + ". Keep only the labelled one, or move several channels up as "
+                    + entry.getFileName() + "_0000 and so on.";
+        }
+        return only + ". Convert it to " + FileFormats.names() + ".";
+    }
+
+    /** The series in the subfolders of a folder that has no scan of its own. */
+    private static List<Path> nestedSeries(Path entry) {
+        List<Path> series =
+                Files.isDirectory(entry) && !Listing.isHidden(entry) ? VolumeFiles.seriesBelow(entry) : List.of();
+        return series.contains(entry) ? List.of() : series;
+    }
+
+    private Path sub(String kind) {
+        return folder.resolve(kind + NnUnet.endings(folder).get(0));
+    }
+
+    private void countBeside() {
+        Set<String> expected = new HashSet<>(Set.of(Manifest.FILE_NAME, ColourTable.FILE_NAME, DatasetJson.FILE_NAME));
+        for (String ending : NnUnet.endings(folder)) {
+            expected.addAll(List.of("images" + ending, "labels" + ending));
+        }
+        Listing.all(folder).stream()
+                .filter(entry -> expected.stream().noneMatch(Listing.name(entry)::equalsIgnoreCase))
+                .forEach(skipped::addBeside);
+    }
+
+    /** Returns the cases that a manifest lists. A row names a case or the file of any of its channels. */
+    private List<CaseFiles> listed(String site, Manifest manifest) {
+        List<Manifest.Row> rows = manifest.rows();
+        if (rows.isEmpty()) {
+            throw new DatasetException(
+                    ErrorCode.NO_IMAGES,
+                    "Manifest " + manifest.path() + " lists no images for site " + site
+                            + (manifest.sites().isEmpty() ? "" : ", only for " + Listing.some(manifest.sites()))
+                            + ". Add its images under the name of its folder, or remove the manifest to use all files.");
+        }
+        Map<String, ScanFiles> byFile = new HashMap<>(images);
+        images.values().forEach(scan -> scan.files().values().forEach(file -> byFile.put(Listing.name(file), scan)));
+        List<CaseFiles> cases = new ArrayList<>();
+        Map<Path, Manifest.Row> labelled = new HashMap<>();
+        for (Manifest.Row row : rows) {
+            ScanFiles scan = byFile.containsKey(row.file()) ? byFile.get(row.file()) : inSubfolder(manifest, row);
+            CaseFiles files = caseOf(scan, manifest.split(row), row.metadata());
+            Manifest.Row duplicate = labelled.put(files.label(), row);
+            if (duplicate != null) {
+                throw new DatasetException(
+                        ErrorCode.DUPLICATE_CASE,
+                        "Lines " + duplicate.line() + " and " + row.line() + " of manifest " + manifest.path()
+                                + " list images that would share the label " + files.label()
+                                + ". List each case once, and give each a unique name and its own label.");
+            }
+            cases.add(files);
+        }
+        Set<Path> used = cases.stream().map(CaseFiles::image).collect(Collectors.toSet());
+        Stream.concat(
+                        images.values().stream()
+                                .filter(scan -> !used.contains(scan.first()))
+                                .map(ScanFiles::first),
+                        labels.values().stream().filter(label -> !labelled.containsKey(label)))
+                .forEach(skipped::addUnlisted);
+        cases.sort(Comparator.comparing(CaseFiles::name));
+        return cases;
+    }
+
+    private ScanFiles inSubfolder(Manifest manifest, Manifest.Row row) {
+        Path inside = sub("images");
+        Path image = inside.resolve(row.file());
+        boolean isInside = image.normalize().startsWith(inside.normalize());
+        Optional<String> base = isInside ? ScanFiles.baseName(image) : Optional.empty();
+        if (base.isEmpty()) {
+            throw new DatasetException(
+                    ErrorCode.MANIFEST_INVALID,
+                    "Line " + row.line() + " of manifest " + manifest.path() + " names " + row.file() + ", which is "
+                            + (isInside ? "not an image in " : "outside the site folder ") + inside
+                            + ". Put the image into that folder, or remove the line.");
+        }
+        String name = row.file().substring(0, row.file().lastIndexOf('/') + 1) + base.get();
+        return new ScanFiles(name, new TreeMap<>(Map.of(0, image)), declared.channelNames());
+    }
+
+    /** The supported entries of the {@code images} or {@code labels} folders. */
+    private List<Path> entries(String kind) {
+        List<Path> entries = new ArrayList<>();
+        for (String ending : NnUnet.endings(folder)) {
+            if (!Files.isDirectory(folder.resolve(kind + ending))) {
+                throw new DatasetException(
+                        ErrorCode.NO_IMAGES,
+                        "Folder " + folder + " has no folder " + kind + ending + ". A site folder contains images/NAME"
+                                + " and labels/NAME, paired by name, such as images/a.nii.gz and labels/a.nii.gz.");
+            }
+            for (Path entry : Listing.all(folder.resolve(kind + ending))) {
+                List<Path> series = kind.equals("images") ? nestedSeries(entry) : List.of();
+                if (series.size() == 1) {
+                    nested.put(series.get(0), Listing.name(Listing.requireDecodable(entry)));
+                    entries.add(series.get(0));
+                } else if (series.isEmpty() && ScanFiles.baseName(entry).isPresent()) {
+                    entries.add(Listing.requireDecodable(entry));
+                } else if (kind.equals("labels") && VolumeFiles.isSegmentFolder(entry)) {
+                    entries.add(Listing.requireDecodable(entry));
+                    Listing.all(entry).stream()
+                            .filter(file -> !Files.isRegularFile(file)
+                                    || VolumeFiles.baseName(file).isEmpty())
+                            .filter(file -> !VolumeFiles.isCompanion(file))
+                            .forEach(skipped::addInside);
+                } else {
+                    unsupported.add(entry);
+                    if (!VolumeFiles.isCompanion(entry)) {
+                        skipped.addInside(entry);
+                    }
+                }
+            }
+        }
+        return entries;
+    }
+}

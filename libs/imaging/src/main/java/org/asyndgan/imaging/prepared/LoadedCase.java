@@ -1,0 +1,145 @@
+package org.asyndgan.imaging.prepared;
+
+import java.util.BitSet;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.imaging.file.ImageDecoder;
+import org.asyndgan.imaging.file.ImageHeader;
+import org.asyndgan.imaging.file.Orientation;
+import org.asyndgan.imaging.file.StoredImage;
+import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.imaging.image.RawImage;
+import org.asyndgan.imaging.image.Unlabelled;
+import org.asyndgan.imaging.labels.ClassTable;
+import org.asyndgan.imaging.labels.LabelMapping;
+import org.asyndgan.imaging.labels.LabelReader;
+import org.asyndgan.imaging.layout.SiteFolder;
+import org.asyndgan.imaging.layout.Structures;
+import org.asyndgan.imaging.patients.CaseFiles;
+import org.asyndgan.imaging.problem.DatasetException;
+import org.asyndgan.imaging.scan.Scan;
+import org.asyndgan.imaging.volume.FileFormats;
+import org.asyndgan.imaging.volume.Plane;
+import org.asyndgan.imaging.volume.SizeLimits;
+
+/**
+ * A decoded case at native resolution.
+ *
+ * @param label the label values, not class indices, with the slices of a volume stacked: [slices · H, W]
+ * @param storedValues the values in the label file, before any mapping
+ * @param ignored the positions in the label that are not annotated; their value is 0
+ * @param hosts the values that are not annotated in this case, each with the value that its pixels have instead
+ * @param isTurned whether an EXIF orientation was applied to either file
+ * @param isWhiteZero whether the label is a WhiteIsZero TIFF
+ */
+public record LoadedCase(
+        CaseFiles file,
+        Scan scan,
+        RawImage label,
+        List<Integer> storedValues,
+        BitSet ignored,
+        Map<Integer, Integer> hosts,
+        boolean isTurned,
+        boolean isWhiteZero) {
+
+    /**
+     * Decodes the image and the label.
+     *
+     * @param plane see {@link Scan#read}
+     * @throws org.asyndgan.base.CodedException ADG-205 if their grids differ; ADG-206 or 215 if one is invalid
+     */
+    public static LoadedCase read(SiteFolder site, CaseFiles file, LabelReader labels, Plane plane) {
+        return SizeLimits.withinHeap(file.image(), () -> decode(site, file, labels, plane));
+    }
+
+    private static LoadedCase decode(SiteFolder site, CaseFiles file, LabelReader labels, Plane plane) {
+        boolean isLabelAPicture = FileFormats.hasPictureExtension(file.label());
+        if (file.scan().isVolume()) {
+            // A damaged radiograph passes for a volume, so its own error comes first.
+            Scan scan = Scan.read(file.scan(), plane);
+            if (isLabelAPicture) {
+                throw new DatasetException(
+                        ErrorCode.SIZE_MISMATCH,
+                        "Image " + file.image() + " is a volume, but its label " + file.label()
+                                + " is a picture. Save both in the same format. A DICOM file is a picture only if"
+                                + " its modality is that of a radiograph, such as CR, DX or MG.");
+            }
+            RawImage label = scan.volume()
+                    .orElseThrow()
+                    .labels(
+                            file.label(),
+                            Structures.values(file, site.description()),
+                            site.description().matchesLabelsByIndex());
+            return mapped(site, file, scan, label, false, false);
+        }
+        if (!isLabelAPicture) {
+            throw new DatasetException(
+                    ErrorCode.SIZE_MISMATCH,
+                    "Image " + file.image() + " is a picture, but its label " + file.label()
+                            + " is a volume. Save the label as PNG or TIFF, or both as volumes.");
+        }
+        requireSameSize(file);
+        Scan scan = Scan.read(file.scan(), plane);
+        StoredImage stored = ImageDecoder.read(file.label());
+        boolean isTurned = scan.isTurned() || !stored.orientation().isUpright();
+        return mapped(site, file, scan, labels.unmapped(stored, file.label()), isTurned, stored.isWhiteZero());
+    }
+
+    private static LoadedCase mapped(
+            SiteFolder site, CaseFiles file, Scan scan, RawImage original, boolean isTurned, boolean isWhiteZero) {
+        LabelMapping mapping = site.labelMapping();
+        RawImage label = mapping.apply(original);
+        Map<Integer, Integer> hosts = mapping.hosts();
+        if (!hosts.isEmpty()) {
+            int[] histogram = label.histogram();
+            hosts.keySet().removeIf(value -> value < histogram.length && histogram[value] > 0);
+            // A lesion in an organ that is not annotated either is part of the background.
+            hosts.replaceAll((value, host) -> hosts.containsKey(host) ? 0 : host);
+        }
+        int[] counts = original.histogram();
+        List<Integer> stored = IntStream.range(0, counts.length)
+                .filter(value -> counts[value] > 0)
+                .boxed()
+                .toList();
+        return new LoadedCase(
+                file, scan, label, stored, mapping.ignored(original, scan.slices()), hosts, isTurned, isWhiteZero);
+    }
+
+    /** Compares the sizes in the headers before decoding, because the memory estimate assumes that they match. */
+    private static void requireSameSize(CaseFiles file) {
+        ImageHeader image = ImageDecoder.header(file.image());
+        ImageHeader label = ImageDecoder.header(file.label());
+        if (image.height() != label.height() || image.width() != label.width()) {
+            throw new DatasetException(
+                    ErrorCode.SIZE_MISMATCH,
+                    "Image " + file.image() + " is " + image.width() + " x " + image.height() + " pixels"
+                            + turned(image.orientation()) + ", but its label " + file.label() + " is " + label.width()
+                            + " x " + label.height() + turned(label.orientation()) + ". Export both at the same size.");
+        }
+    }
+
+    private static String turned(Orientation orientation) {
+        return orientation.isUpright() ? "" : " after applying EXIF orientation " + orientation.tag();
+    }
+
+    /** What the {@link #classes} leave open. A value that is not in the table needs no annotation. */
+    public Unlabelled unlabelled(ClassTable table) {
+        Map<Integer, Integer> ofClasses = new TreeMap<>();
+        hosts.forEach((value, host) -> ofClasses.put(
+                table.values().indexOf(value), Math.max(0, table.values().indexOf(host))));
+        ofClasses.remove(-1);
+        return new Unlabelled(
+                ofClasses,
+                ignored.isEmpty()
+                        ? null
+                        : LabelMap.generate(label.height(), label.width(), 2, p -> ignored.get(p) ? 1 : 0));
+    }
+
+    /** The classes of all slices, stacked; fails with ADG-207 if a label value is not in the table. */
+    public LabelMap classes(ClassTable table) {
+        return table.read(label, file.label().toString());
+    }
+}
