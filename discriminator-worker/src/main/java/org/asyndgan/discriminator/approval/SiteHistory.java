@@ -508,7 +508,7 @@ public final class SiteHistory {
         }
 
         ParticipationState state() {
-            return stage.orElse(SiteStage.INITIAL).participation().state();
+            return stage.orElse(new SiteStage.Starting()).participation().state();
         }
 
         void enter(SiteStage next) {

@@ -38,9 +38,6 @@ import org.asyndgan.protocol.Participation;
  */
 public sealed interface SiteStage {
 
-    /** The stage of a run that the site has not evaluated yet. */
-    SiteStage INITIAL = new Starting();
-
     /** A person must approve or decline the run. */
     record Awaiting() implements SiteStage {}
 
@@ -63,7 +60,7 @@ public sealed interface SiteStage {
     /** The stages of the one run that the site works on. */
     sealed interface Working extends SiteStage {}
 
-    /** The site reads its files, and looks for its denoiser. */
+    /** The site reads its files, and looks for its denoiser. Every run is first evaluated from here. */
     record Starting() implements Working {}
 
     record Denoising() implements Working {}

@@ -18,7 +18,7 @@ public record RunProgress(String stage, Activity activity, long secondsLeft, lon
     /** After this time without a report, an estimate no longer holds. */
     static final Duration MAX_AGE = Duration.ofMinutes(1);
 
-    /** @param hasSteps false where the centre may read the text, because the number of steps follows that of the patients */
+    /** Describes the work. Omit the steps where the centre may read the text, because their number follows that of the patients. */
     public String text(Instant now, boolean hasSteps) {
         String doing = activity.description()
                 + (hasSteps && activity.steps() > 0

@@ -33,7 +33,7 @@ public record SiteStatus(AuditLog log) {
         // The worker records that a run awaits approval if its policy no longer lets an automatic one count.
         boolean countsAutomatic = !last.equals(Optional.of(new SiteStage.Awaiting()));
         Facts.Recorded facts = history.facts(run, seen.sha256(), seen.details(), countsAutomatic);
-        SiteStage recorded = last.orElse(SiteStage.INITIAL);
+        SiteStage recorded = last.orElse(new SiteStage.Starting());
         SiteStage stage = recorded.next(new Facts(facts, observedIn(recorded)));
         boolean hasJoined = facts.commitment() == Commitment.JOINED;
         Optional<AuditEntry> denoiser = history.denoiser(seen.sha256());

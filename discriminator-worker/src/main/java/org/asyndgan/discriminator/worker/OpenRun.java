@@ -27,7 +27,7 @@ final class OpenRun {
     private final RunSettings settings;
     private final String sha256;
     private Reviewed reviewed;
-    private SiteStage stage = SiteStage.INITIAL;
+    private SiteStage stage = new SiteStage.Starting();
     private Optional<SiteStage> logged = Optional.empty();
 
     /** The number of refusals directly before the latest review. */
@@ -72,7 +72,7 @@ final class OpenRun {
 
     /** The work of a stage does not outlast its task. */
     void endWork() {
-        stage = stage.isWorking() ? SiteStage.INITIAL : stage;
+        stage = stage.isWorking() ? new SiteStage.Starting() : stage;
     }
 
     void replaceReview(Reviewed next) {

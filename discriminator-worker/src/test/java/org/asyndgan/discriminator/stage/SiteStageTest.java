@@ -38,9 +38,9 @@ class SiteStageTest {
     @Test
     void noSequenceOfFactsLetsASiteWorkWithoutConsentOrHidesADecline() {
         Set<String> reached = new HashSet<>();
-        SiteStage stage = SiteStage.INITIAL;
+        SiteStage stage = new SiteStage.Starting();
         for (int step = 0; step < 20_000; step++) {
-            SiteStage before = random.nextInt(10) == 0 ? SiteStage.INITIAL : stage;
+            SiteStage before = random.nextInt(10) == 0 ? new SiteStage.Starting() : stage;
             Facts facts = randomFacts();
             Recorded recorded = facts.recorded();
             stage = before.next(facts);
