@@ -236,6 +236,7 @@ public final class RunsCommand implements Runnable {
         SiteDecisions decisions = decisionsOn(run);
         DeclineEffect effect = new SiteStatus(decisions.log()).of(run).declineEffect();
         print(effect.text());
+        @SuppressWarnings("SystemConsoleNull") // since Java 25 it is null again without a terminal
         Console terminal = System.console();
         if (effect == DeclineEffect.TOO_LATE && terminal != null && terminal.isTerminal()) {
             spec.commandLine().getOut().flush();
