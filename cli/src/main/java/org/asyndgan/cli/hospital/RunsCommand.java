@@ -78,12 +78,14 @@ public final class RunsCommand implements Runnable {
     @Override
     public void run() {
         SiteDecisions decisions = decisions();
-        List<RunOverview> runs = new SiteStatus(decisions.log()).runs();
+        var status = new SiteStatus(decisions.log());
+        List<RunOverview> runs = status.runs();
+        boolean isStopped = describeWorker(status);
         describePause(decisions);
         for (RunOverview run : runs) {
             print(String.format("%-24s %s", run.run(), run.state()));
             if (run.hasJoined() || run.stage().isWorking()) {
-                details(run).forEach(line -> print("    " + line));
+                details(run, isStopped).forEach(line -> print("    " + line));
             }
         }
         decisions.missedRuns().names().forEach(run -> print("Run " + run + " has " + MissedRuns.ADVICE));
@@ -97,9 +99,22 @@ public final class RunsCommand implements Runnable {
         print("The audit log is " + decisions.log().file());
     }
 
-    private static List<String> details(RunOverview run) {
+    /** Returns whether the worker is stopped, and says so. */
+    private boolean describeWorker(SiteStatus status) {
+        boolean isStopped = status.isWorkerStopped();
+        if (isStopped) {
+            print("The site's worker is not running, so nothing is sent.");
+        }
+        return isStopped;
+    }
+
+    private static List<String> details(RunOverview run, boolean isStopped) {
         List<String> lines = new ArrayList<>();
-        run.progress().ifPresent(report -> lines.add(report.text(Instant.now(), /* hasSteps= */ true)));
+        run.progress()
+                .ifPresent(report -> lines.add(
+                        isStopped
+                                ? report.lastText(/* hasSteps= */ true)
+                                : report.text(Instant.now(), /* hasSteps= */ true)));
         lines.add(run.sent().text());
         run.denoiserWarning().ifPresent(lines::add);
         lines.addAll(run.result());
@@ -163,9 +178,10 @@ public final class RunsCommand implements Runnable {
                     + (review.differences().isEmpty() ? " none" : ""));
             review.differences().forEach(difference -> print("  " + difference));
         }
-        RunOverview overview = new SiteStatus(decisions.log()).of(run);
+        var status = new SiteStatus(decisions.log());
+        RunOverview overview = status.of(run);
         print("\nState: " + overview.state());
-        details(overview).forEach(this::print);
+        details(overview, describeWorker(status)).forEach(this::print);
         print("Last decision: " + (review.decision().isEmpty() ? "none" : review.decision()));
         warn(review);
     }
@@ -182,7 +198,7 @@ public final class RunsCommand implements Runnable {
                             names = "--sha256",
                             paramLabel = "HASH",
                             description =
-                                    "The hash that `runs show` prints. Without it, the run is shown and you are asked.")
+                                    "The hash in the line \"To approve\" of `runs show`. Without it, the run is shown and you are asked.")
                     String sha256)
             throws IOException {
         String confirmed = sha256 != null ? sha256 : confirm(run);

@@ -16,7 +16,7 @@ import picocli.CommandLine.Option;
         description = {
             "Runs the whole pipeline on your images, all on this machine.",
             "Each subfolder of DIR that contains images/ and labels/, or an nnU-Net v2 data set, is a site. Images are"
-                    + " pictures (PNG, TIFF, JPEG) or volumes (NIfTI, NRRD, MetaImage, DICOM) with up to 8 channels. Label values are classes; 0 is the"
+                    + " pictures or volumes, such as PNG, NIfTI or DICOM, with up to 8 channels. Label values are classes; 0 is the"
                     + " background. A fifth of the patients is held out for testing, unless the data defines a split."
         },
         footer = "  ./asyndgan train --data /data/nuclei --run first")

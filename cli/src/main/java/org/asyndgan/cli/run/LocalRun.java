@@ -321,6 +321,7 @@ public final class LocalRun {
             }
         }
         RoundResult rounds = siteResults(intensities);
+        sites.forEach(site -> site.totals().ifPresent(screen::note));
         rounds.results().forEach(screen::note);
         dataset.current().addResults(samples, run, scores, rounds.validation(), Optional.of(copies.description()));
         List<String> alarms = new ArrayList<>(copies.alarms());

@@ -49,6 +49,11 @@ final class UnattendedSite {
                 .toList();
     }
 
+    /** What the site has sent in the whole run, also before any restart. */
+    Optional<String> totals() {
+        return overview().map(overview -> named(overview.sent().text()));
+    }
+
     private Optional<RunOverview> overview() {
         return log.history().hasSeen(run) ? Optional.of(new SiteStatus(log).of(run)) : Optional.empty();
     }

@@ -52,8 +52,8 @@ A **run's settings** are fixed when the run starts, and every party trains with 
 The common ones also have a flag: `--image-size 128` is the same as `{"image": {"size": 128}}` in the file given to `--run-file`.
 In brackets are the values of a generator that is started without a run file. `train` and `plan` take many from the data and a [preset](tutorial.md#choose-a-preset) instead, and print what they chose.
 
-A **worker's settings** are its own, and may change at a restart. They can also come from a file given to `--config`,
-or from environment variables: `--brokers` is `ASYNDGAN_LINK_BROKERS`. An unknown or empty setting is an error.
+A **worker's settings** are its own, and may change at a restart. They can also come from a YAML file given to `--config`, under the key in brackets,
+or from environment variables: `--brokers` is `ASYNDGAN_LINK_BROKERS`. In that file, `${NAME}` or `${NAME:default}` stands for an environment variable. An unknown or empty setting is an error.
 """);
     private final Set<String> listed = new HashSet<>();
 
@@ -120,10 +120,13 @@ or from environment variables: `--brokers` is `ASYNDGAN_LINK_BROKERS`. An unknow
                 .getCommandSpec()
                 .options()) {
             if (isIncluded.test(option.userObject())) {
-                page.append("- `" + option.longestName() + "`: " + String.join(" ", option.description()) + "\n");
+                String key = "";
                 if (option.userObject() instanceof RecordComponent setting) {
                     listed.add(Settings.nameOf(setting));
+                    key = " (`" + Settings.nameOf(setting) + "`)";
                 }
+                page.append("- `" + option.longestName() + "`" + key + ": " + String.join(" ", option.description())
+                        + "\n");
             }
         }
     }

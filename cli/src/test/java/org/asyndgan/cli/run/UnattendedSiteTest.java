@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
+import org.asyndgan.base.LockFile;
 import org.asyndgan.cli.Asyndgan;
 import org.asyndgan.discriminator.algorithm.denoiser.DenoiserVerdict;
 import org.asyndgan.discriminator.algorithm.round.ModelTexts;
@@ -105,6 +106,16 @@ class UnattendedSiteTest {
                 where,
                 "--sha256=" + new SiteDecisions(log).review("pilot").sha256());
         site.requireAvailable(false);
+    }
+
+    @Test
+    void runsSaysThatNoWorkerHoldsTheSitesLock() throws IOException {
+        append(AuditEvent.SEEN, "");
+        try (var _ = LockFile.shared(state.resolve("site-mercy.lock"))) {
+            assertThat(execute("runs", "--state", state.toString())).doesNotContain("not running");
+        }
+
+        assertThat(execute("runs", "--state", state.toString())).contains("worker is not running");
     }
 
     @Test

@@ -10,7 +10,7 @@ import java.util.List;
  * @param decision the latest decision, with its author and time; empty if there is none
  * @param isApprovable whether the run is open, within the policy, fits the site and is not approved under the current
  *     terms
- * @param isDeclinable whether no person has declined the run
+ * @param isDeclinable whether the run is open, and no person has declined it
  * @param summary what would leave the site, or why the site cannot join
  * @param warnings the other runs for which this one may have to wait
  * @param comparedWith name of the last approved run; empty if there is none

@@ -171,6 +171,7 @@ public final class SiteHistory {
         if (run != null) {
             run.decline = Decline.IN_FORCE;
             run.vetoes++;
+            run.isDeclinedLate = !run.isOpen || run.isPublished;
             run.approval = Optional.empty();
             run.decision = describe(decline);
         }
@@ -406,7 +407,7 @@ public final class SiteHistory {
                 run.reviewHash(),
                 run.decision,
                 isJoinable && !isApproved,
-                !isDeclined(name, seen.sha256()),
+                run.isOpen && !isDeclined(name, seen.sha256()),
                 seen.text(),
                 isJoinable ? warnings(name) : List.of(),
                 earlier.map(AuditEntry::run).orElse(""),
@@ -465,6 +466,7 @@ public final class SiteHistory {
         long vetoes;
 
         boolean isPublished;
+        boolean isDeclinedLate;
         boolean isOpen;
         Decline decline = Decline.NONE;
         boolean isInUse;
@@ -539,6 +541,10 @@ public final class SiteHistory {
         Optional<String> undeliveredDecline() {
             if (decline != Decline.IN_FORCE || !isInUse) {
                 return Optional.empty();
+            }
+            if (isDeclinedLate) {
+                return Optional.of("The decline came after the run had finished, so it has not changed the data set."
+                        + " To remove the site's data, ask the centre to erase the site.");
             }
             if (!isOpen || isPublished) {
                 return Optional.of("The centre was not told before the run finished, so its data set may include the"

@@ -1,6 +1,7 @@
 package org.asyndgan.discriminator.status;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -17,7 +18,7 @@ import org.slf4j.LoggerFactory;
 import tools.jackson.core.JacksonException;
 
 /** Keeps a worker's {@link RunProgress} where other processes can read it. It only informs, so errors are merely logged. Not thread-safe. */
-public final class ProgressFile {
+public final class ProgressFile implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(ProgressFile.class);
     private static final Duration MIN_INTERVAL = Duration.ofSeconds(2);
@@ -65,6 +66,16 @@ public final class ProgressFile {
             PrivateFiles.write(file, Json.MAPPER.writeValueAsBytes(current));
         } catch (IOException e) {
             LOG.debug("Cannot write file={} because={}", file, FileErrors.reason(e));
+        }
+    }
+
+    /** Deletes the report, which no longer holds once the work has ended. */
+    @Override
+    public void close() {
+        try {
+            Files.deleteIfExists(file);
+        } catch (IOException e) {
+            LOG.debug("Cannot delete file={} because={}", file, FileErrors.reason(e));
         }
     }
 

@@ -3,6 +3,7 @@ package org.asyndgan.discriminator.status;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Optional;
+import org.asyndgan.base.CodedException;
 import org.asyndgan.base.LazyList;
 import org.asyndgan.discriminator.algorithm.round.ModelTexts;
 import org.asyndgan.discriminator.stage.Obstacle;
@@ -70,8 +71,16 @@ public record RunOverview(
         return !isClosed() && (stage.needsPerson() || isUndecided || undeliveredDecline.isPresent());
     }
 
-    /** The scores of the final model and how to use it, or what is known before it has arrived. */
+    /** The scores of the final model and how to use it, or what is known before it has arrived. An unreadable file must not hide the rest of the state. */
     public List<String> result() {
+        try {
+            return readResult();
+        } catch (CodedException e) {
+            return List.of(e.getMessage());
+        }
+    }
+
+    private List<String> readResult() {
         List<String> summary = model.summary();
         boolean isLost = isClosed() && Files.exists(model.folder());
         return !summary.isEmpty()

@@ -20,16 +20,22 @@ public record RunProgress(String stage, Activity activity, long secondsLeft, lon
 
     /** Describes the work. Omit the steps where the centre may read the text, because their number follows that of the patients. */
     public String text(Instant now, boolean hasSteps) {
-        String doing = activity.description()
+        return now.isAfter(Instant.ofEpochMilli(atMillis).plus(MAX_AGE))
+                ? lastText(hasSteps)
+                : "The site is " + doing(hasSteps) + timeLeft() + ".";
+    }
+
+    /** The same, for work that may have stopped since. */
+    public String lastText(boolean hasSteps) {
+        return "At its last report, " + Instant.ofEpochMilli(atMillis).truncatedTo(ChronoUnit.SECONDS)
+                + ", the site was " + doing(hasSteps) + ".";
+    }
+
+    private String doing(boolean hasSteps) {
+        return activity.description()
                 + (hasSteps && activity.steps() > 0
                         ? String.format(Locale.ROOT, ": step %,d of %,d", activity.step(), activity.steps())
                         : "");
-        Instant at = Instant.ofEpochMilli(atMillis);
-        if (now.isAfter(at.plus(MAX_AGE))) {
-            return "At " + at.truncatedTo(ChronoUnit.SECONDS) + " the site was " + doing
-                    + ". Its worker has reported nothing since, so it is stopped, disconnected or busy with a long step.";
-        }
-        return "The site is " + doing + timeLeft() + ".";
     }
 
     private String timeLeft() {
@@ -37,9 +43,9 @@ public record RunProgress(String stage, Activity activity, long secondsLeft, lon
         if (minutes < 2) {
             return secondsLeft < 0
                     ? ""
-                    : ", with about " + Math.max(10, 10 * Math.round(secondsLeft / 10.0)) + " seconds left";
+                    : ", with about " + Math.max(10, 10 * Math.round(secondsLeft / 10.0)) + " seconds left for that";
         }
         return ", with about " + (minutes < 120 ? minutes + " minutes" : Math.round(minutes / 60.0) + " hours")
-                + " left";
+                + " left for that";
     }
 }

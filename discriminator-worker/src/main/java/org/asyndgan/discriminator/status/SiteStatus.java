@@ -1,8 +1,12 @@
 package org.asyndgan.discriminator.status;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.asyndgan.base.LockFile;
 import org.asyndgan.discriminator.algorithm.round.ModelTexts;
 import org.asyndgan.discriminator.approval.AuditEntry;
 import org.asyndgan.discriminator.approval.AuditLog;
@@ -71,6 +75,18 @@ public record SiteStatus(AuditLog log) {
                     SiteStage.Closed _,
                     SiteStage.Working _ -> Facts.Observed.NOTHING;
         };
+    }
+
+    /** Whether no worker holds the site's lock; false if that cannot be told. A worker must not ask, because it would lose its lock. */
+    public boolean isWorkerStopped() {
+        Path file = log.layout().of(SiteLayout.Part.LOCK);
+        try {
+            Optional<LockFile> lock = Files.exists(file) ? LockFile.tryExclusive(file) : Optional.empty();
+            lock.ifPresent(LockFile::close);
+            return lock.isPresent();
+        } catch (IOException _) {
+            return false;
+        }
     }
 
     /** The run that matters most: the one that the site works on, or else one that needs a person, or else the latest. */

@@ -169,7 +169,7 @@ final class SiteRole implements WorkerRole {
                 properties.sendRealScores(),
                 settings.line());
         Path folder = StateFolder.open(layout.of(run.name(), SiteLayout.RunPart.WORK), run);
-        var progress = new ProgressFile(layout.progress(run.name()), InstantSource.system());
+        var progress = context.own(new ProgressFile(layout.progress(run.name()), InstantSource.system()));
         return new SiteContext(
                 context, properties, session, secret, prepared, folder, driver, decisions.log(), view, progress);
     }

@@ -3,6 +3,12 @@ package org.asyndgan.discriminator.approval;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
+import java.util.stream.Stream;
+import org.asyndgan.base.ErrorCode;
+import org.asyndgan.discriminator.stage.Commitment;
+import org.asyndgan.discriminator.stage.Obstacle;
+import org.asyndgan.discriminator.stage.OtherWork;
 import org.asyndgan.discriminator.stage.Pause;
 import org.asyndgan.discriminator.stage.SiteStage;
 import org.asyndgan.protocol.RunSettings;
@@ -45,6 +51,29 @@ class StoredStagesTest {
         assertThat(StageCodec.decode(parse(AuditJson.line(AuditEntry.of(RunSettings.DEFAULT, stage)))
                         .details()))
                 .isEqualTo(stage);
+    }
+
+    /** The decoder switches on text, so the compiler cannot find a stage that it lacks. */
+    @Test
+    void everyKindOfStageIsReadBack() {
+        List<SiteStage> stages = List.of(
+                new SiteStage.Awaiting(),
+                new SiteStage.Blocked(Obstacle.CONVENTIONS, Commitment.NONE),
+                new SiteStage.Paused(Pause.BY_PERSON),
+                new SiteStage.Queued(OtherWork.ROUNDS, Commitment.JOINED),
+                new SiteStage.Declined(),
+                new SiteStage.Failed(ErrorCode.ANSWER_LIMIT),
+                new SiteStage.Closed(),
+                new SiteStage.Starting(),
+                new SiteStage.Denoising(),
+                new SiteStage.Answering(),
+                new SiteStage.Rounds());
+
+        assertThat(stages).hasSize((int) Stream.of(SiteStage.class.getDeclaredClasses())
+                .filter(Class::isRecord)
+                .count());
+        assertThat(stages)
+                .allMatch(stage -> StageCodec.decode(StageCodec.encode(stage)).equals(stage));
     }
 
     @Test

@@ -22,10 +22,10 @@ class ProgressFileTest {
         RunProgress progress = ProgressFile.read(file()).orElseThrow();
 
         assertThat(progress.text(now, true))
-                .isEqualTo("The site is training: step 20 of 1,220, with about 60 minutes left.");
+                .isEqualTo("The site is training: step 20 of 1,220, with about 60 minutes left for that.");
         assertThat(progress.text(now, false)).doesNotContain("220");
         assertThat(progress.text(now.plusSeconds(61), true))
-                .contains("10:01:00Z the site was training", "stopped")
+                .contains("last report", "10:01:00Z, the site was training")
                 .doesNotContain("left");
     }
 

@@ -282,8 +282,16 @@ class SiteDriverTest implements ReviewedRuns.Reviewer, Announcer.Manifests {
         person().decline("old", "Ada", "");
         runs.finished(Set.of("old"));
 
-        assertThat(status("old").state()).startsWith("declined").contains("Contact the centre");
+        assertThat(status("old").state()).startsWith("declined").contains("has not changed the data set", "erase");
         assertThat(status("old").needsPerson()).isFalse();
+    }
+
+    @Test
+    void anUnreadableSummaryIsReportedBesideTheState() throws IOException {
+        joined(OLD);
+        Files.write(Files.createDirectories(state.resolve("old/model-mercy")).resolve("README.txt"), new byte[] {-1});
+
+        assertThat(status("old").result()).singleElement().asString().contains("ADG-511");
     }
 
     @Test

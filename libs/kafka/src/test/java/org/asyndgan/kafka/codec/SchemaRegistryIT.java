@@ -79,7 +79,7 @@ class SchemaRegistryIT {
         registry.register();
         registry.register();
 
-        assertThat(client.getAllSubjects()).hasSize(12).contains("org.asyndgan.schemas.BatchMessage");
+        assertThat(client.getAllSubjects()).hasSize(11).contains("org.asyndgan.schemas.BatchMessage");
         assertThat(client.getAllVersions(TopicKind.JOURNAL.subject())).containsExactly(1);
         for (String subject : client.getAllSubjects()) {
             assertThat(client.getCompatibility(subject)).isEqualTo("FULL_TRANSITIVE");

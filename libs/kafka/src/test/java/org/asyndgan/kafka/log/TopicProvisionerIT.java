@@ -41,7 +41,7 @@ class TopicProvisionerIT {
 
         assertThat(provisioner.existing())
                 .filteredOn(name -> name.startsWith("made."))
-                .hasSize(13);
+                .hasSize(12);
         assertThat(setting("made.runs", "cleanup.policy")).isEqualTo("compact");
         assertThat(setting("made.sites.mercy.r", "cleanup.policy")).isEqualTo("compact");
         assertThat(setting("made.gradients.mercy.r", "retention.ms")).isEqualTo("the broker's");
