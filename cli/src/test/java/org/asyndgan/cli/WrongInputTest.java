@@ -95,7 +95,7 @@ class WrongInputTest {
         Outcome result = train(data, "--image-labels=0,255", "--image-size=32", "--steps=1", "--accept=all");
 
         assertThat(result)
-                .isEqualTo(failure("Label " + folder.resolve("runs/first/data/mercy/labels/1.png")
+                .isEqualTo(failure("Label " + data.resolve("mercy/labels/1.png")
                         + " contains the value 7, which is not among the run's label values 0, 255. Map it to one of"
                         + " them with --label-map 7=VALUE, or train a run whose --image-labels include it. (ADG-207)"));
     }
