@@ -24,6 +24,7 @@ import org.asyndgan.discriminator.worker.DiscriminatorWorker;
 import org.asyndgan.imaging.image.TrainingSample;
 import org.asyndgan.imaging.intensity.IntensityVerdict;
 import org.asyndgan.imaging.prepared.SiteDataset;
+import org.asyndgan.kafka.codec.SchemaRegistry;
 import org.asyndgan.kafka.link.RunCatalog;
 import org.asyndgan.kafka.log.LinkSettings;
 import org.asyndgan.localstack.LocalStack;
@@ -139,8 +140,12 @@ public final class LocalRun {
     private void start() {
         screen.stage("Starting Kafka, the central generator and the sites, all on this machine");
         noteDamagedSnapshots();
-        workers.roles().stream().filter(role -> !role.equals(SEGMENTER)).forEach(workers::start);
         stack.start();
+        // The sites of a resumed run write at once, and its registry may have only an earlier release's schemas.
+        try (var registry = new SchemaRegistry(link.registry())) {
+            registry.register();
+        }
+        workers.roles().stream().filter(role -> !role.equals(SEGMENTER)).forEach(workers::start);
         try (RunCatalog catalog = new RunCatalog(link)) {
             await(() -> catalog.find(run.name()).isPresent());
         }

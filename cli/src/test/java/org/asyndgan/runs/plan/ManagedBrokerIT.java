@@ -99,7 +99,7 @@ public class ManagedBrokerIT {
 
         RunAdmin.open(link, preset.settings(), SITES);
 
-        assertThat(topicsOf(link)).hasSize(13);
+        assertThat(topicsOf(link)).hasSize(12);
     }
 
     @Test
@@ -116,7 +116,7 @@ public class ManagedBrokerIT {
         assertThat(topicsOf(link)).isEmpty();
 
         RunAdmin.open(link, large.with("segmentation.width", 28), SITES);
-        assertThat(topicsOf(link)).hasSize(13);
+        assertThat(topicsOf(link)).hasSize(12);
     }
 
     @Test

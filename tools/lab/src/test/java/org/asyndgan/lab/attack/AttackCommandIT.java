@@ -32,7 +32,7 @@ class AttackCommandIT {
         writeSite("mercy", 7);
         writeSite("north", 6);
         writeTextures(folder.resolve("data/mercy/images"), 7);
-        markHeldOut(folder.resolve("data"), 2);
+        markHeldOut(folder.resolve("data"));
         train();
         Path path = folder.resolve("runs/audited");
         List<String> before = inside(path);
@@ -50,7 +50,8 @@ class AttackCommandIT {
         assertThat(attack(1, "denoiser", "north")).contains("Not attacked", "no denoiser");
         assertThat(inside(path)).isEqualTo(before);
 
-        markHeldOut(path.resolve("data"), 1);
+        Path list = path.resolve("data/mercy/file-list.json");
+        Files.writeString(list, Files.readString(list).replaceFirst("\"TEST\"", "\"TRAIN\""));
 
         assertThat(attack(1, "denoiser,gradients", "mercy")).contains("Not attacked", "2 test images");
     }
@@ -167,7 +168,7 @@ class AttackCommandIT {
     }
 
     /** Holds out the last of mercy's seven and north's six cases; an audit needs at least two. */
-    private static void markHeldOut(Path data, int samples) throws IOException {
+    private static void markHeldOut(Path data) throws IOException {
         StringBuilder manifest = new StringBuilder("file,site,split\n");
         for (String site : new String[] {"mercy", "north"}) {
             int cases = site.equals("mercy") ? 7 : 6;
@@ -175,7 +176,7 @@ class AttackCommandIT {
                 manifest.append(sample)
                         .append(".png,")
                         .append(site)
-                        .append(sample < cases - samples ? ",train\n" : ",test\n");
+                        .append(sample < cases - 2 ? ",train\n" : ",test\n");
             }
         }
         Files.writeString(data.resolve("manifest.csv"), manifest);
