@@ -129,7 +129,7 @@ class SecuredRoundsIT extends AppenderBase<ILoggingEvent> {
             assertThat(result.finalScores().get("north").dice()).isGreaterThan(0.8);
             assertThat(trainer.resolve("synthetic/README.md"))
                     .content()
-                    .contains(result.validation().text(), "real patients of 3 sites");
+                    .contains(result.validation().anonymousText(), "real patients of 3 sites");
             assertThat(new AuditLog(root.resolve("state"), "east").file())
                     .content()
                     .contains("the U-Net's weights", "send-weights\":\"true");
