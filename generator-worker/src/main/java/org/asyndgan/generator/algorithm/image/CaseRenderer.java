@@ -94,7 +94,7 @@ public record CaseRenderer(RunSettings run, Network network, Optional<DraftNetwo
             BiPredicate<Order, List<TrainingSample>> consumer) {
         int threads = draft.isPresent() ? new GeneratorPasses(run).memory(1).copiesAtOnce() : 1;
         BiFunction<CaseRenderer, Order, List<TrainingSample>> rendering =
-                (renderer, one) -> inEightBits(stage.apply(renderer.stages(one.mask(), one.style(), one.seed())));
+                (renderer, one) -> inEightBits(stage.apply(renderer.stages(one.mask(), one.style(), one.seed(), one.steering())));
         if (threads == 1) {
             return Parallel.forEachWhile(cases, 1, one -> rendering.apply(this, one), consumer);
         }
@@ -121,6 +121,10 @@ public record CaseRenderer(RunSettings run, Network network, Optional<DraftNetwo
 
     /** Returns the slices of a case, which these networks compute when they are read. Read them in order. */
     public Stages stages(CaseMask mask, Style style, Seed seed) {
+        return stages(mask, style, seed, Steering.NONE);
+    }
+
+    private Stages stages(CaseMask mask, Style style, Seed seed, Steering steering) {
         // The networks have learnt from masks that the sites padded in this way.
         List<LabelMap> shown = new LazyList<>(
                 mask.depth(),
@@ -131,7 +135,7 @@ public record CaseRenderer(RunSettings run, Network network, Optional<DraftNetwo
             return new Stages(List.of(), List.of(), List.of(), samples(mask, style, generated));
         }
         var drafts = new CaseDrafts(
-                run, draft.get(), schedule, style, mask.map(slice -> inClassesOf(style, slice)), seed.at("draft"));
+                run, draft.get(), schedule, style, mask.map(slice -> inClassesOf(style, slice)), seed.at("draft"), steering);
         BiFunction<Integer, Draft, Condition> condition = (z, own) -> {
             LabelMap slice = shown.get(z);
             return GeneratorInput.withDraft(
@@ -212,5 +216,10 @@ public record CaseRenderer(RunSettings run, Network network, Optional<DraftNetwo
             List<TrainingSample> finished) {}
 
     /** A case that is to be generated; see {@link #render}. */
-    public record Order(CaseMask mask, Style style, Seed seed) {}
+    public record Order(CaseMask mask, Style style, Seed seed, Steering steering) {
+
+        public Order(CaseMask mask, Style style, Seed seed) {
+            this(mask, style, seed, Steering.NONE);
+        }
+    }
 }

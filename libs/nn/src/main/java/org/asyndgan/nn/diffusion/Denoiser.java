@@ -1,5 +1,6 @@
 package org.asyndgan.nn.diffusion;
 
+import org.asyndgan.nn.network.Network;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
@@ -180,6 +181,17 @@ public record Denoiser(int channels, int labels, int styles) implements Architec
                 .with(
                         TO_CHANNELS,
                         FloatTensor.generate(i -> cosines.at(i % cosines.size()), size, cosines.size(), 1, 1));
+    }
+
+    /** Converts ∂L/∂D into ∂L/∂x, both [B, C, H, W], after the network's forward pass of this batch. */
+    FloatTensor imageGradient(Network network, NoisyBatch batch, FloatTensor ofDenoised) {
+        NamedTensors outputs = NamedTensors.of(DENOISED, ofDenoised);
+        float[] sigmas = FloatTensor.of(batch.sigmas(), batch.size()).times(1 / Math.sqrt(channels)).toArray();
+        FloatTensor ofResidual = normalized(network.inputGradient(NORMALIZED, outputs), free(batch), sigmas)
+                .plus(1, network.inputGradient(RESIDUAL, outputs));
+        FloatTensor cosines = cosines();
+        return Diffusion.mixed(
+                ofResidual, FloatTensor.generate(i -> cosines.at(i % channels * channels + i / channels) / channels, channels, channels));
     }
 
     /**

@@ -1,5 +1,6 @@
 package org.asyndgan.nn.diffusion;
 
+import java.util.function.UnaryOperator;
 import java.util.Arrays;
 import java.util.Optional;
 import org.asyndgan.base.FloatTensor;
@@ -9,7 +10,7 @@ import org.asyndgan.nn.loss.Loss;
 import org.asyndgan.nn.network.Network;
 import org.asyndgan.nn.network.Parameters;
 
-/** A {@link Denoiser} with weights, on the current engine. Only {@link #denoise} is thread-safe. */
+/** A {@link Denoiser} with weights, on the current engine. Only {@link #denoise} and {@link #imageGradient} are thread-safe. */
 public final class DenoisingNetwork implements AutoCloseable {
 
     /** The weight of the squared error at high noise levels, 1 / 0.4². */
@@ -31,6 +32,16 @@ public final class DenoisingNetwork implements AutoCloseable {
                 .map(device -> device.predict(inputs))
                 .orElseGet(() -> network.forward(inputs))
                 .get(Denoiser.DENOISED);
+    }
+
+    /**
+     * Returns ∂L/∂x for a loss of the estimate D(x), [B, C, H, W].
+     *
+     * @param lossGradient returns ∂L/∂D for the unclipped estimate
+     */
+    public synchronized FloatTensor imageGradient(NoisyBatch batch, UnaryOperator<FloatTensor> lossGradient) {
+        FloatTensor denoised = network.forward(architecture.inputs(batch)).get(Denoiser.DENOISED);
+        return architecture.imageGradient(network, batch, lossGradient.apply(denoised));
     }
 
     /**

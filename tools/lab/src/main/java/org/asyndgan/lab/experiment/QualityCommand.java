@@ -1,5 +1,7 @@
 package org.asyndgan.lab.experiment;
 
+import java.util.Map;
+import java.util.HashMap;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -94,6 +96,13 @@ public final class QualityCommand implements Callable<Integer> {
             paramLabel = "N",
             description = "Training steps of each stage's U-Nets. Default: as in the run.")
     private Long steps;
+
+    @Option(
+            names = "--steer",
+            paramLabel = "NAME=VALUE",
+            split = ",",
+            description = "Changes the stage STEERED. Default: strength=0.07,site=1,sigma=0.3,share=1.")
+    private Map<String, Double> steering = new HashMap<>();
 
     private final List<List<String>> rows = new ArrayList<>();
     private final List<List<String>> ratioRows = new ArrayList<>();
@@ -201,7 +210,7 @@ public final class QualityCommand implements Callable<Integer> {
         Engine.useThreads(1);
         try (Screen screen = Screen.open()) {
             screen.stage("Run " + name);
-            new StageScores(folder, LocalData.of(folder), run, seeds())
+            new StageScores(folder, LocalData.of(folder), run, seeds(), SteeringSettings.of(steering))
                     .tables(stages, screen)
                     .forEach(table -> print(table, screen));
         }

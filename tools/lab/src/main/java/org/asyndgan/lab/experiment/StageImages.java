@@ -1,5 +1,6 @@
 package org.asyndgan.lab.experiment;
 
+import java.util.stream.Collectors;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -52,7 +53,7 @@ import org.asyndgan.unet.SegmentationData;
  * @param run the run's settings, of which the size of the data set may be changed
  * @param sites those whose masks and styles are generated
  */
-record StageImages(RunFolder folder, LocalData data, GeneratorFile generator, RunSettings run, List<SiteId> sites) {
+record StageImages(RunFolder folder, LocalData data, GeneratorFile generator, RunSettings run, List<SiteId> sites, SteeringSettings steering) {
 
     StageCases of(Stage stage) {
         return new StageCases(
@@ -75,6 +76,7 @@ record StageImages(RunFolder folder, LocalData data, GeneratorFile generator, Ru
                     case NEW_MASKS -> rendered(run, Stages::drafts);
                     case UPSCALER -> rendered(run, Stages::upscaled);
                     case REFINER -> rendered(run, Stages::finished);
+case STEERED -> steered();
                 });
     }
 
@@ -186,18 +188,34 @@ record StageImages(RunFolder folder, LocalData data, GeneratorFile generator, Ru
     }
 
     private List<Case> rendered(RunSettings planned, Function<Stages, List<TrainingSample>> stage) {
-        List<Case> cases = new ArrayList<>();
+        try (CaseRenderer renderer = CaseRenderer.open(run, generator.schedule(), generator.weights())) {
+            return rendered(renderer, orders(planned), stage);
+        }
+    }
+
+    private List<Case> steered() {
+        List<Order> plain = orders(run);
+        Map<SiteId, SiteFolder> folders = data.sites().stream().collect(Collectors.toMap(site -> new SiteId(site.name()), site -> site));
+        try (CaseRenderer renderer = CaseRenderer.open(run, generator.schedule(), generator.weights());
+                var orders = new SteeredOrders(folder, site -> planOf(folders.get(site)).masks(), renderer, plain)) {
+            return rendered(renderer, orders.steered(plain, steering), Stages::finished);
+        }
+    }
+
+    private List<Order> orders(RunSettings planned) {
         List<DatasetPlan.Case> plan = datasetPlan(planned).cases();
-        List<Order> orders = new LazyList<>(plan.size(), number -> {
+        return new LazyList<>(plan.size(), number -> {
             DatasetPlan.Case one = plan.get(number);
             return new Order(one.mask(), generator.style(one.style().slug()), SyntheticDataset.noise(run, number));
         });
-        try (CaseRenderer renderer = CaseRenderer.open(run, generator.schedule(), generator.weights())) {
-            renderer.renderAll(orders, stage, (order, slices) -> {
-                Progress.report("cases", cases.size() + 1L, orders.size());
-                return cases.add(new Case(slices, order.mask().fieldOfView()));
-            });
-        }
+    }
+
+    private static List<Case> rendered(CaseRenderer renderer, List<Order> orders, Function<Stages, List<TrainingSample>> stage) {
+        List<Case> cases = new ArrayList<>();
+        renderer.renderAll(orders, stage, (order, slices) -> {
+            Progress.report("cases", cases.size() + 1L, orders.size());
+            return cases.add(new Case(slices, order.mask().fieldOfView()));
+        });
         return cases;
     }
 
@@ -223,6 +241,8 @@ record StageImages(RunFolder folder, LocalData data, GeneratorFile generator, Ru
         /** The finished images without the discriminators' training: the drafts after the upscaler. */
         UPSCALER,
         /** The finished images. */
-        REFINER
+        REFINER,
+        /** The finished images of drafts that the gradients of U-Nets have steered, which no run does. */
+        STEERED
     }
 }

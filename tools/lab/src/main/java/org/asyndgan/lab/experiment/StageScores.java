@@ -42,7 +42,7 @@ import org.asyndgan.unet.TrainingSet;
  * @param run the run's settings, of which the size of the data set may be changed
  * @param seeds the number of U-Nets per stage, which share its images. The first has the run's seed
  */
-record StageScores(RunFolder folder, LocalData data, RunSettings run, int seeds) {
+record StageScores(RunFolder folder, LocalData data, RunSettings run, int seeds, SteeringSettings steering) {
 
     private static final List<String> HEADER =
             List.of("stage", "seed", "Dice on test patients", "on training patients");
@@ -56,7 +56,7 @@ record StageScores(RunFolder folder, LocalData data, RunSettings run, int seeds)
     /** Scores these stages, and writes a contact sheet of each into the run's folder. */
     List<TextTable> tables(List<Stage> stages, Screen screen) {
         GeneratorFile generator = GeneratorFile.read(RunFolder.findResult(folder.path(), GeneratorFile.NAME));
-        var images = new StageImages(folder, data, generator, run, generator.sites());
+        var images = new StageImages(folder, data, generator, run, generator.sites(), steering);
         List<List<String>> rows = new ArrayList<>();
         var intensities = new StageIntensities(data, run);
         Optional<Monai> monai = seeds == 0 ? Optional.empty() : Monai.find();
