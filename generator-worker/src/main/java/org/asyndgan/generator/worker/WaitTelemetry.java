@@ -92,7 +92,7 @@ final class WaitTelemetry {
         }
         if (loop.lacksDenoisers()) {
             return "The run is stalled: its images come from a draft, but no site with a denoiser takes part."
-                    + " Each site's log says why it has none. The run continues if such a site joins, approves the run again or resumes. Otherwise stop it and start a"
+                    + " The run continues if such a site resumes, joins or approves the run again. If no site has one, which their logs explain, stop it and start a"
                     + " new run with --preset paper, which needs no denoiser. ("
                     + ErrorCode.RUN_STALLED + ")";
         }

@@ -42,7 +42,14 @@ final class CaseDrafts {
     private final List<Draft> untied;
 
     /** The mask has the classes of the style, and so no body if that has none. */
-    CaseDrafts(RunSettings run, DraftNetworks networks, NoiseSchedule schedule, Style style, CaseMask mask, Seed seed, Steering steering) {
+    CaseDrafts(
+            RunSettings run,
+            DraftNetworks networks,
+            NoiseSchedule schedule,
+            Style style,
+            CaseMask mask,
+            Seed seed,
+            Steering steering) {
         this.networks = networks;
         this.depth = mask.depth();
         List<LabelMap> slices = new LazyList<>(depth, mask::slice);
@@ -62,8 +69,9 @@ final class CaseDrafts {
                 sampled.size(),
                 i -> new DraftMask(grid.of(slices.get(sampled.get(i))), context.at(sampled.get(i), grid.side())));
         Function<SliceCoupling, List<Draft>> sampling = coupling -> {
-            List<FloatTensor> images =
-                    new DraftSampler(batch -> steering.denoise(networks.denoiser(), batch), schedule, style, coupling).sample(masks, seed);
+            List<FloatTensor> images = new DraftSampler(
+                            batch -> steering.denoise(networks.denoiser(), batch), schedule, style, coupling)
+                    .sample(masks, seed);
             return new LazyList<>(images.size(), i -> new Draft(images.get(i), grid));
         };
         this.tied = sampling.apply(SliceCoupling.atDistance(kind, stride * distance));

@@ -93,8 +93,8 @@ public record CaseRenderer(RunSettings run, Network network, Optional<DraftNetwo
             Function<Stages, List<TrainingSample>> stage,
             BiPredicate<Order, List<TrainingSample>> consumer) {
         int threads = draft.isPresent() ? new GeneratorPasses(run).memory(1).copiesAtOnce() : 1;
-        BiFunction<CaseRenderer, Order, List<TrainingSample>> rendering =
-                (renderer, one) -> inEightBits(stage.apply(renderer.stages(one.mask(), one.style(), one.seed(), one.steering())));
+        BiFunction<CaseRenderer, Order, List<TrainingSample>> rendering = (renderer, one) ->
+                inEightBits(stage.apply(renderer.stages(one.mask(), one.style(), one.seed(), one.steering())));
         if (threads == 1) {
             return Parallel.forEachWhile(cases, 1, one -> rendering.apply(this, one), consumer);
         }
@@ -135,7 +135,13 @@ public record CaseRenderer(RunSettings run, Network network, Optional<DraftNetwo
             return new Stages(List.of(), List.of(), List.of(), samples(mask, style, generated));
         }
         var drafts = new CaseDrafts(
-                run, draft.get(), schedule, style, mask.map(slice -> inClassesOf(style, slice)), seed.at("draft"), steering);
+                run,
+                draft.get(),
+                schedule,
+                style,
+                mask.map(slice -> inClassesOf(style, slice)),
+                seed.at("draft"),
+                steering);
         BiFunction<Integer, Draft, Condition> condition = (z, own) -> {
             LabelMap slice = shown.get(z);
             return GeneratorInput.withDraft(

@@ -1,8 +1,8 @@
 package org.asyndgan.generator.algorithm.image;
 
-import org.asyndgan.nn.diffusion.NoisyBatch;
-import org.asyndgan.nn.diffusion.DenoisingNetwork;
 import org.asyndgan.base.FloatTensor;
+import org.asyndgan.nn.diffusion.DenoisingNetwork;
+import org.asyndgan.nn.diffusion.NoisyBatch;
 
 /** Decides what the sampler takes as the draft network's estimate for a batch of one case. */
 @FunctionalInterface

@@ -93,7 +93,13 @@ class CaseDraftsTest {
         LabelMap small = LabelMap.generate(SIDE, SIDE, 3, p -> isIn(p, 8, 32) ? BodyMask.BODY : 0);
         var unordered = new Style(STYLE.site(), true, new DraftStyle(0, 1, List.of(-1f, 0f), true, true, false, false));
         var whole = new CaseDrafts(
-                RUN, networks, NoiseSchedule.DEFAULT, unordered, CaseMask.generate(2, z -> small), new Seed(1), Steering.NONE);
+                RUN,
+                networks,
+                NoiseSchedule.DEFAULT,
+                unordered,
+                CaseMask.generate(2, z -> small),
+                new Seed(1),
+                Steering.NONE);
 
         assertThat(drafts(RUN, 2, z -> small).tied().get(0).grid().box().width())
                 .isBetween(24, 40);
@@ -135,7 +141,13 @@ class CaseDraftsTest {
 
     private CaseDrafts drafts(RunSettings run, int depth, IntFunction<LabelMap> slice) {
         return new CaseDrafts(
-                run, networks, NoiseSchedule.DEFAULT, STYLE, CaseMask.generate(depth, slice), new Seed(1), Steering.NONE);
+                run,
+                networks,
+                NoiseSchedule.DEFAULT,
+                STYLE,
+                CaseMask.generate(depth, slice),
+                new Seed(1),
+                Steering.NONE);
     }
 
     /** The slices that are not the mean of their two neighbours, as interpolated ones are. */

@@ -1,6 +1,5 @@
 package org.asyndgan.nn.diffusion;
 
-import org.asyndgan.nn.network.Network;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
@@ -15,6 +14,7 @@ import org.asyndgan.nn.layer.Activation;
 import org.asyndgan.nn.layer.Conv2d;
 import org.asyndgan.nn.layer.Conv2d.Geometry;
 import org.asyndgan.nn.network.Architecture;
+import org.asyndgan.nn.network.Network;
 
 /**
  * A four-level U-Net without normalisation or attention that denoises a whole slice, given its mask, context and noise level σ.
@@ -186,12 +186,16 @@ public record Denoiser(int channels, int labels, int styles) implements Architec
     /** Converts ∂L/∂D into ∂L/∂x, both [B, C, H, W], after the network's forward pass of this batch. */
     FloatTensor imageGradient(Network network, NoisyBatch batch, FloatTensor ofDenoised) {
         NamedTensors outputs = NamedTensors.of(DENOISED, ofDenoised);
-        float[] sigmas = FloatTensor.of(batch.sigmas(), batch.size()).times(1 / Math.sqrt(channels)).toArray();
+        float[] sigmas = FloatTensor.of(batch.sigmas(), batch.size())
+                .times(1 / Math.sqrt(channels))
+                .toArray();
         FloatTensor ofResidual = normalized(network.inputGradient(NORMALIZED, outputs), free(batch), sigmas)
                 .plus(1, network.inputGradient(RESIDUAL, outputs));
         FloatTensor cosines = cosines();
         return Diffusion.mixed(
-                ofResidual, FloatTensor.generate(i -> cosines.at(i % channels * channels + i / channels) / channels, channels, channels));
+                ofResidual,
+                FloatTensor.generate(
+                        i -> cosines.at(i % channels * channels + i / channels) / channels, channels, channels));
     }
 
     /**

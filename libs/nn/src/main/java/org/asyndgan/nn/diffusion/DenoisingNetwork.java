@@ -1,8 +1,8 @@
 package org.asyndgan.nn.diffusion;
 
-import java.util.function.UnaryOperator;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.nn.device.DeviceTraining;
 import org.asyndgan.nn.graph.NamedTensors;

@@ -1,13 +1,13 @@
 package org.asyndgan.nn.diffusion;
 
-import static org.assertj.core.api.Assertions.within;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
-import java.util.List;
 import java.io.IOException;
 import java.net.URISyntaxException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
@@ -63,9 +63,12 @@ class DenoiserGoldenTest {
     void theGradientOfTheImagesAgreesWithCentralDifferences() {
         FloatTensor gradient = network.imageGradient(batch, _ -> clean);
 
-        for (FloatTensor direction : List.of(gradient.times(1 / gradient.norm()), uniform(4, 0, SHAPE).times(0.03))) {
-            double above = network.denoise(batch.with(batch.images().plus(0.1, direction), SIGMAS)).dot(clean);
-            double below = network.denoise(batch.with(batch.images().plus(-0.1, direction), SIGMAS)).dot(clean);
+        for (FloatTensor direction : List.of(
+                gradient.times(1 / gradient.norm()), uniform(4, 0, SHAPE).times(0.03))) {
+            double above = network.denoise(batch.with(batch.images().plus(0.1, direction), SIGMAS))
+                    .dot(clean);
+            double below = network.denoise(batch.with(batch.images().plus(-0.1, direction), SIGMAS))
+                    .dot(clean);
             assertThat((above - below) / 0.2).isCloseTo(gradient.dot(direction), within(0.002 * gradient.norm()));
         }
     }

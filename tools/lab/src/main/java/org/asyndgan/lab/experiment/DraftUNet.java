@@ -1,28 +1,28 @@
 package org.asyndgan.lab.experiment;
 
-import java.util.Map;
-import java.nio.file.Files;
-import org.asyndgan.imaging.image.LabelMap;
-import org.asyndgan.base.LazyList;
 import java.io.IOException;
-import java.util.function.Supplier;
-import org.asyndgan.base.FloatTensor;
-import org.asyndgan.base.Progress;
-import org.asyndgan.unet.SegmentationTraining;
-import org.asyndgan.imaging.image.TrainingSample;
-import org.asyndgan.unet.TrainingSet;
-import org.asyndgan.nn.network.Network;
-import org.asyndgan.segmentation.evaluation.ResultFolder;
-import java.util.stream.IntStream;
-import org.asyndgan.protocol.RunSettings;
-import java.util.Arrays;
 import java.io.UncheckedIOException;
-import org.asyndgan.runtime.checkpoint.NetworkFile;
-import org.apache.commons.math3.util.MathArrays;
-import org.asyndgan.networks.RunNetworks;
+import java.nio.file.Files;
+import java.util.Arrays;
 import java.util.List;
-import org.asyndgan.runs.plan.RunFolder;
+import java.util.Map;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.apache.commons.math3.stat.StatUtils;
+import org.apache.commons.math3.util.MathArrays;
+import org.asyndgan.base.FloatTensor;
+import org.asyndgan.base.LazyList;
+import org.asyndgan.base.Progress;
+import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.imaging.image.TrainingSample;
+import org.asyndgan.networks.RunNetworks;
+import org.asyndgan.nn.network.Network;
+import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.runs.plan.RunFolder;
+import org.asyndgan.runtime.checkpoint.NetworkFile;
+import org.asyndgan.segmentation.evaluation.ResultFolder;
+import org.asyndgan.unet.SegmentationTraining;
+import org.asyndgan.unet.TrainingSet;
 
 /** A U-Net for images of the draft's size, whose loss steers the sampler. Thread-safe. */
 final class DraftUNet implements AutoCloseable {
@@ -43,23 +43,31 @@ final class DraftUNet implements AutoCloseable {
     static DraftUNet of(RunFolder folder, String name, Supplier<List<TrainingSample>> samples) {
         RunSettings run = folder.run()
                 .with(Map.of(
-                        "image.size", folder.run().geometry().draftSize(),
-                        "image.bodyCrop", false,
-                        "segmentation.normalization", "GENERATOR",
-                        "segmentation.steps", Math.min(MAX_STEPS, folder.run().segmentation().steps())));
+                        "image.size",
+                        folder.run().geometry().draftSize(),
+                        "image.bodyCrop",
+                        false,
+                        "segmentation.normalization",
+                        "GENERATOR",
+                        "segmentation.steps",
+                        Math.min(MAX_STEPS, folder.run().segmentation().steps())));
         String file = "stages/" + name + ".safetensors";
         if (Files.notExists(folder.path().resolve(file))) {
             try (var uNet = new SegmentationTraining(run, List.of())) {
                 uNet.learnFrom(samples.get());
                 while (!uNet.isFinished()) {
                     uNet.step();
-                    Progress.report("steps of the U-Net " + name, uNet.steps(), run.segmentation().steps());
+                    Progress.report(
+                            "steps of the U-Net " + name,
+                            uNet.steps(),
+                            run.segmentation().steps());
                 }
                 new ResultFolder(folder.path()).write(file, uNet.file(TrainingSet.Kind.OWN, Map.of())::writeInPlace);
             }
         }
         try {
-            FloatTensor weights = SegmentationTraining.weightsIn(NetworkFile.read(folder.path().resolve(file)), run);
+            FloatTensor weights = SegmentationTraining.weightsIn(
+                    NetworkFile.read(folder.path().resolve(file)), run);
             Network network = new RunNetworks(run).uNet().open(0);
             network.parameters().assign(weights.toArray());
             return new DraftUNet(network);
@@ -71,14 +79,17 @@ final class DraftUNet implements AutoCloseable {
     /** Returns the gradient of each image's own loss with respect to that image, [B, C, S, S]. */
     synchronized FloatTensor lossGradient(FloatTensor images, List<LabelMap> labels) {
         FloatTensor logits = network.forward(images);
-        return network.inputGradient(FloatTensor.stack(new LazyList<>(labels.size(), row -> logitGradient(logits.row(row), labels.get(row)))));
+        return network.inputGradient(FloatTensor.stack(
+                new LazyList<>(labels.size(), row -> logitGradient(logits.row(row), labels.get(row)))));
     }
 
     /** The gradient, for logits [K, S, S], of twice the mean cross-entropy minus the mean smoothed Dice of the labelled classes. */
     static FloatTensor logitGradient(FloatTensor logits, LabelMap labels) {
         int classes = logits.dim(0);
         int plane = labels.size();
-        double[][] softmax = IntStream.range(0, plane).mapToObj(p -> softmax(logits, p, plane)).toArray(double[][]::new);
+        double[][] softmax = IntStream.range(0, plane)
+                .mapToObj(p -> softmax(logits, p, plane))
+                .toArray(double[][]::new);
         double[] overlaps = new double[classes];
         double[] sizes = new double[classes];
         for (int p = 0; p < plane; p++) {

@@ -1,6 +1,5 @@
 package org.asyndgan.lab.experiment;
 
-import java.util.stream.Collectors;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -9,6 +8,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.IntFunction;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.asyndgan.base.EvenlySpaced;
 import org.asyndgan.base.FloatTensor;
@@ -53,7 +53,13 @@ import org.asyndgan.unet.SegmentationData;
  * @param run the run's settings, of which the size of the data set may be changed
  * @param sites those whose masks and styles are generated
  */
-record StageImages(RunFolder folder, LocalData data, GeneratorFile generator, RunSettings run, List<SiteId> sites, SteeringSettings steering) {
+record StageImages(
+        RunFolder folder,
+        LocalData data,
+        GeneratorFile generator,
+        RunSettings run,
+        List<SiteId> sites,
+        SteeringSettings steering) {
 
     StageCases of(Stage stage) {
         return new StageCases(
@@ -76,7 +82,7 @@ record StageImages(RunFolder folder, LocalData data, GeneratorFile generator, Ru
                     case NEW_MASKS -> rendered(run, Stages::drafts);
                     case UPSCALER -> rendered(run, Stages::upscaled);
                     case REFINER -> rendered(run, Stages::finished);
-case STEERED -> steered();
+                    case STEERED -> steered();
                 });
     }
 
@@ -195,9 +201,11 @@ case STEERED -> steered();
 
     private List<Case> steered() {
         List<Order> plain = orders(run);
-        Map<SiteId, SiteFolder> folders = data.sites().stream().collect(Collectors.toMap(site -> new SiteId(site.name()), site -> site));
+        Map<SiteId, SiteFolder> folders =
+                data.sites().stream().collect(Collectors.toMap(site -> new SiteId(site.name()), site -> site));
         try (CaseRenderer renderer = CaseRenderer.open(run, generator.schedule(), generator.weights());
-                var orders = new SteeredOrders(folder, site -> planOf(folders.get(site)).masks(), renderer, plain)) {
+                var orders = new SteeredOrders(
+                        folder, site -> planOf(folders.get(site)).masks(), renderer, plain)) {
             return rendered(renderer, orders.steered(plain, steering), Stages::finished);
         }
     }
@@ -210,7 +218,8 @@ case STEERED -> steered();
         });
     }
 
-    private static List<Case> rendered(CaseRenderer renderer, List<Order> orders, Function<Stages, List<TrainingSample>> stage) {
+    private static List<Case> rendered(
+            CaseRenderer renderer, List<Order> orders, Function<Stages, List<TrainingSample>> stage) {
         List<Case> cases = new ArrayList<>();
         renderer.renderAll(orders, stage, (order, slices) -> {
             Progress.report("cases", cases.size() + 1L, orders.size());

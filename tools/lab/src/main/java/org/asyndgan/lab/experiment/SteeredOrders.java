@@ -1,21 +1,21 @@
 package org.asyndgan.lab.experiment;
 
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
-import org.asyndgan.imaging.image.LabelMap;
-import org.asyndgan.imaging.image.ClassLayout;
-import org.asyndgan.base.EvenlySpaced;
-import java.util.HashMap;
-import org.asyndgan.base.FloatTensor;
 import java.util.function.Function;
-import org.asyndgan.protocol.SiteId;
-import org.asyndgan.imaging.image.TrainingSample;
 import java.util.stream.IntStream;
-import java.util.ArrayList;
-import org.asyndgan.generator.algorithm.image.CaseRenderer;
+import org.asyndgan.base.EvenlySpaced;
+import org.asyndgan.base.FloatTensor;
 import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
+import org.asyndgan.generator.algorithm.image.CaseRenderer;
 import org.asyndgan.generator.algorithm.image.Steering;
-import java.util.List;
+import org.asyndgan.imaging.image.ClassLayout;
+import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.imaging.image.TrainingSample;
+import org.asyndgan.protocol.SiteId;
 import org.asyndgan.runs.plan.RunFolder;
 
 /** Trains the U-Nets of the centre and of each site for a finished run, and lets them steer its cases. They are kept in the run's folder. */
@@ -30,7 +30,11 @@ final class SteeredOrders implements AutoCloseable {
     private final DraftUNet centre;
 
     /** @param plain the unsteered cases of the data set */
-    SteeredOrders(RunFolder folder, Function<SiteId, SharedMasks> masks, CaseRenderer renderer, List<CaseRenderer.Order> plain) {
+    SteeredOrders(
+            RunFolder folder,
+            Function<SiteId, SharedMasks> masks,
+            CaseRenderer renderer,
+            List<CaseRenderer.Order> plain) {
         this.folder = folder;
         this.masks = masks;
         this.centre = DraftUNet.of(folder, "centre", () -> drafts(renderer, plain));
@@ -40,19 +44,23 @@ final class SteeredOrders implements AutoCloseable {
     private List<TrainingSample> drafts(CaseRenderer renderer, List<CaseRenderer.Order> plain) {
         ClassLayout layout = folder.run().classLayout();
         float lastSigma = renderer.schedule().sigmas().getLast();
-        double depth = plain.stream().mapToInt(order -> order.mask().depth()).average().orElseThrow();
+        double depth =
+                plain.stream().mapToInt(order -> order.mask().depth()).average().orElseThrow();
         List<TrainingSample> drafts = new ArrayList<>();
         Steering recording = (draft, batch) -> {
             FloatTensor denoised = draft.denoise(batch);
             if (batch.sigmas()[0] == lastSigma) {
                 List<LabelMap> labels = GradientSteering.labelsOf(batch.masks(), layout);
-                IntStream.range(0, batch.size()).forEach(row -> drafts.add(new TrainingSample(denoised.row(row).clipped(), labels.get(row))));
+                IntStream.range(0, batch.size())
+                        .forEach(row ->
+                                drafts.add(new TrainingSample(denoised.row(row).clipped(), labels.get(row))));
             }
             return denoised;
         };
         // One case at a time, so that the order of the drafts does not depend on the threads.
         for (CaseRenderer.Order order : EvenlySpaced.of(plain, (int) Math.ceil(MAX_CENTRE_SLICES / depth))) {
-            var other = new CaseRenderer.Order(order.mask(), order.style(), order.seed().at("centre"), recording);
+            var other = new CaseRenderer.Order(
+                    order.mask(), order.style(), order.seed().at("centre"), recording);
             renderer.renderAll(List.of(other), CaseRenderer.Stages::drafts, (_, _) -> true);
         }
         return drafts;
@@ -78,7 +86,8 @@ final class SteeredOrders implements AutoCloseable {
             SharedMasks own = masks.apply(site);
             return own.ids().stream()
                     .map(own::draftSample)
-                    .map(sample -> new TrainingSample(sample.image(), folder.run().classLayout().toLabels(sample.labels())))
+                    .map(sample -> new TrainingSample(
+                            sample.image(), folder.run().classLayout().toLabels(sample.labels())))
                     .toList();
         });
     }

@@ -1,7 +1,7 @@
 package org.asyndgan.lab.experiment;
 
-import java.util.Map;
 import java.util.List;
+import java.util.Map;
 
 /**
  * How the stage STEERED moves its images; see {@link GradientSteering}.

@@ -1,11 +1,11 @@
 package org.asyndgan.lab.experiment;
 
-import org.junit.jupiter.api.Test;
-import org.asyndgan.imaging.image.LabelMap;
-import org.asyndgan.base.FloatTensor;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
+
+import org.asyndgan.base.FloatTensor;
+import org.asyndgan.imaging.image.LabelMap;
+import org.junit.jupiter.api.Test;
 
 class DraftUNetTest {
 
@@ -32,7 +32,8 @@ class DraftUNetTest {
             double overlap = 0;
             double size = 0;
             for (int p = 0; p < PLANE; p++) {
-                double sum = Math.exp(logits.at(p)) + Math.exp(logits.at(PLANE + p)) + Math.exp(logits.at(2 * PLANE + p));
+                double sum =
+                        Math.exp(logits.at(p)) + Math.exp(logits.at(PLANE + p)) + Math.exp(logits.at(2 * PLANE + p));
                 double probability = Math.exp(logits.at(k * PLANE + p)) / sum;
                 int truth = LABELS.at(p) == k ? 1 : 0;
                 loss -= 2 * truth * Math.log(probability) / PLANE;

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import java.util.Map;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
 import org.asyndgan.base.FloatTensor;
@@ -160,12 +160,21 @@ class FinishedRunTest {
                 .allSatisfy(stage -> assertThat(run.path().resolve("stages/" + stage + ".png"))
                         .isNotEmptyFile());
         GeneratorFile generator = GeneratorFile.read(RunFolder.findResult(run.path(), GeneratorFile.NAME));
-        var images = new StageImages(run, LocalData.of(run), generator, run.run(), generator.sites(), SteeringSettings.DEFAULT);
+        var images = new StageImages(
+                run, LocalData.of(run), generator, run.run(), generator.sites(), SteeringSettings.DEFAULT);
         assertThat(images.of(Stage.REFINER).samples())
                 .containsExactlyElementsOf(SyntheticFolder.of(run.path()).samples());
-        assertThat(images.of(Stage.STEERED).samples()).isNotEqualTo(images.of(Stage.REFINER).samples());
-        var unmoved = new StageImages(run, LocalData.of(run), generator, run.run(), generator.sites(), SteeringSettings.of(Map.of("strength", 0.0)));
-        assertThat(unmoved.of(Stage.STEERED).samples()).isEqualTo(images.of(Stage.REFINER).samples());
+        assertThat(images.of(Stage.STEERED).samples())
+                .isNotEqualTo(images.of(Stage.REFINER).samples());
+        var unmoved = new StageImages(
+                run,
+                LocalData.of(run),
+                generator,
+                run.run(),
+                generator.sites(),
+                SteeringSettings.of(Map.of("strength", 0.0)));
+        assertThat(unmoved.of(Stage.STEERED).samples())
+                .isEqualTo(images.of(Stage.REFINER).samples());
         Path export = folder.resolve("exported");
         images.of(Stage.REFINER).export(export, run.run(), generator);
         assertThat(new SyntheticFolder(export).imageFiles())
