@@ -13,7 +13,7 @@ import java.util.Map;
  */
 record SteeringSettings(double strength, double siteWeight, double minSigma, double share) {
 
-    static final SteeringSettings DEFAULT = new SteeringSettings(0.07, 1, 0.3, 1);
+    private static final SteeringSettings DEFAULT = new SteeringSettings(0.07, 1, 0.3, 1);
 
     SteeringSettings {
         if (!(strength >= 0 && siteWeight >= 0 && minSigma >= 0 && share >= 0 && share <= 1)) {

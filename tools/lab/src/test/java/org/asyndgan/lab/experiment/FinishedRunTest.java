@@ -154,27 +154,28 @@ class FinishedRunTest {
 
         rows(
                 "quality",
-                Stream.of(Stage.values()).map(stage -> "--stages=" + stage).toArray(String[]::new));
+                Stream.concat(
+                                Stream.of("--steer=share=0.1"),
+                                Stream.of(Stage.values()).map(stage -> "--stages=" + stage))
+                        .toArray(String[]::new));
 
         assertThat(Stage.values())
                 .allSatisfy(stage -> assertThat(run.path().resolve("stages/" + stage + ".png"))
                         .isNotEmptyFile());
         GeneratorFile generator = GeneratorFile.read(RunFolder.findResult(run.path(), GeneratorFile.NAME));
         var images = new StageImages(
-                run, LocalData.of(run), generator, run.run(), generator.sites(), SteeringSettings.DEFAULT);
-        assertThat(images.of(Stage.REFINER).samples())
-                .containsExactlyElementsOf(SyntheticFolder.of(run.path()).samples());
-        assertThat(images.of(Stage.STEERED).samples())
-                .isNotEqualTo(images.of(Stage.REFINER).samples());
-        var unmoved = new StageImages(
                 run,
                 LocalData.of(run),
                 generator,
                 run.run(),
                 generator.sites(),
-                SteeringSettings.of(Map.of("strength", 0.0)));
-        assertThat(unmoved.of(Stage.STEERED).samples())
-                .isEqualTo(images.of(Stage.REFINER).samples());
+                SteeringSettings.of(Map.of("share", 0.1)));
+        assertThat(images.of(Stage.REFINER).samples())
+                .containsExactlyElementsOf(SyntheticFolder.of(run.path()).samples());
+        assertThat(images.of(Stage.STEERED).samples())
+                .as("the data set, of which a tenth is steered")
+                .containsAnyElementsOf(SyntheticFolder.of(run.path()).samples())
+                .isNotEqualTo(SyntheticFolder.of(run.path()).samples());
         Path export = folder.resolve("exported");
         images.of(Stage.REFINER).export(export, run.run(), generator);
         assertThat(new SyntheticFolder(export).imageFiles())
