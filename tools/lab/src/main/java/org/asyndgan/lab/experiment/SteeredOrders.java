@@ -12,7 +12,6 @@ import org.asyndgan.base.FloatTensor;
 import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
 import org.asyndgan.generator.algorithm.image.CaseRenderer;
 import org.asyndgan.generator.algorithm.image.Steering;
-import org.asyndgan.imaging.image.ClassLayout;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.image.TrainingSample;
 import org.asyndgan.protocol.SiteId;
@@ -42,28 +41,33 @@ final class SteeredOrders implements AutoCloseable {
 
     /** Samples some of the cases with other noise than the data set's, and keeps the estimates of the last noise level. */
     private List<TrainingSample> drafts(CaseRenderer renderer, List<CaseRenderer.Order> plain) {
-        ClassLayout layout = folder.run().classLayout();
-        float lastSigma = renderer.schedule().sigmas().getLast();
         double depth =
                 plain.stream().mapToInt(order -> order.mask().depth()).average().orElseThrow();
-        List<TrainingSample> drafts = new ArrayList<>();
-        Steering recording = (draft, batch) -> {
+        List<List<TrainingSample>> drafts = new ArrayList<>();
+        List<CaseRenderer.Order> orders = new ArrayList<>();
+        for (CaseRenderer.Order order : EvenlySpaced.of(plain, (int) Math.ceil(MAX_CENTRE_SLICES / depth))) {
+            // Each case has its own list, so that the order of the drafts does not depend on the threads.
+            drafts.add(new ArrayList<>());
+            Steering recording = recording(renderer.schedule().sigmas().getLast(), drafts.getLast());
+            orders.add(new CaseRenderer.Order(
+                    order.mask(), order.style(), order.seed().at("centre"), recording));
+        }
+        renderer.renderAll(orders, CaseRenderer.Stages::drafts, (_, _) -> true);
+        return drafts.stream().flatMap(List::stream).toList();
+    }
+
+    private Steering recording(float sigma, List<TrainingSample> drafts) {
+        return (draft, batch) -> {
             FloatTensor denoised = draft.denoise(batch);
-            if (batch.sigmas()[0] == lastSigma) {
-                List<LabelMap> labels = GradientSteering.labelsOf(batch.masks(), layout);
+            if (batch.sigmas()[0] == sigma) {
+                List<LabelMap> labels =
+                        GradientSteering.labelsOf(batch.masks(), folder.run().classLayout());
                 IntStream.range(0, batch.size())
                         .forEach(row ->
                                 drafts.add(new TrainingSample(denoised.row(row).clipped(), labels.get(row))));
             }
             return denoised;
         };
-        // One case at a time, so that the order of the drafts does not depend on the threads.
-        for (CaseRenderer.Order order : EvenlySpaced.of(plain, (int) Math.ceil(MAX_CENTRE_SLICES / depth))) {
-            var other = new CaseRenderer.Order(
-                    order.mask(), order.style(), order.seed().at("centre"), recording);
-            renderer.renderAll(List.of(other), CaseRenderer.Stages::drafts, (_, _) -> true);
-        }
-        return drafts;
     }
 
     /** Returns the same cases, of which a share is steered. */
