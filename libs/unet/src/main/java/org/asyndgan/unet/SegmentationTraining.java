@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.LongConsumer;
 import java.util.stream.IntStream;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
@@ -205,6 +206,14 @@ public final class SegmentationTraining implements AutoCloseable {
         requireFinite(Double.isFinite(loss));
         selectWeights(step - 1);
         return loss / sources.size();
+    }
+
+    /** Takes the remaining steps, and reports the count after each. */
+    public void finish(LongConsumer steps) {
+        while (!isFinished()) {
+            step();
+            steps.accept(step);
+        }
     }
 
     private double learnOnDevice(DeviceTraining device, Source source) {

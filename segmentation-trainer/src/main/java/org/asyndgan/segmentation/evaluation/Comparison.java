@@ -231,10 +231,7 @@ public final class Comparison {
     }
 
     private static void finish(SegmentationTraining uNet, LongConsumer steps) {
-        while (!uNet.isFinished()) {
-            uNet.step();
-            steps.accept(uNet.steps());
-        }
+        uNet.finish(steps);
     }
 
     /** Scores a trained U-Net on the test cases. */

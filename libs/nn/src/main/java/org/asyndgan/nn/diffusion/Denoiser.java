@@ -163,9 +163,7 @@ public record Denoiser(int channels, int labels, int styles) implements Architec
         }
         FloatTensor cosines = cosines();
         FloatTensor residual = Diffusion.mixed(images.plus(-1, batch.means()), cosines.times(1.0 / channels));
-        float[] sigmas = FloatTensor.of(batch.sigmas(), size)
-                .times(1 / Math.sqrt(channels))
-                .toArray();
+        float[] sigmas = componentSigmas(batch);
         FloatTensor free = free(batch);
         return NamedTensors.of(RESIDUAL, residual)
                 .with(NORMALIZED, normalized(residual, free, sigmas))
@@ -186,10 +184,9 @@ public record Denoiser(int channels, int labels, int styles) implements Architec
     /** Converts ∂L/∂D into ∂L/∂x, both [B, C, H, W], after the network's forward pass of this batch. */
     FloatTensor imageGradient(Network network, NoisyBatch batch, FloatTensor ofDenoised) {
         NamedTensors outputs = NamedTensors.of(DENOISED, ofDenoised);
-        float[] sigmas = FloatTensor.of(batch.sigmas(), batch.size())
-                .times(1 / Math.sqrt(channels))
-                .toArray();
-        FloatTensor ofResidual = normalized(network.inputGradient(NORMALIZED, outputs), free(batch), sigmas)
+
+        FloatTensor ofResidual = normalized(
+                        network.inputGradient(NORMALIZED, outputs), free(batch), componentSigmas(batch))
                 .plus(1, network.inputGradient(RESIDUAL, outputs));
         FloatTensor cosines = cosines();
         return Diffusion.mixed(
@@ -211,6 +208,13 @@ public record Denoiser(int channels, int labels, int styles) implements Architec
                                         Math.PI * (Math.floorDiv(i, channels) + 0.5) * (i % channels) / channels),
                 channels,
                 channels);
+    }
+
+    /** The noise level of each sample's components. */
+    private float[] componentSigmas(NoisyBatch batch) {
+        return FloatTensor.of(batch.sigmas(), batch.size())
+                .times(1 / Math.sqrt(channels))
+                .toArray();
     }
 
     /** Returns 1 − fixed, repeated for each channel. */

@@ -101,7 +101,7 @@ public final class QualityCommand implements Callable<Integer> {
             names = "--steer",
             paramLabel = "NAME=VALUE",
             split = ",",
-            description = "Changes the stage STEERED. Default: strength=0.07,site=1,sigma=0.3,share=1.")
+            description = "Changes the stage STEERED. Default: " + SteeringSettings.DEFAULTS + ".")
     private Map<String, Double> steering = new HashMap<>();
 
     private final List<List<String>> rows = new ArrayList<>();
@@ -114,6 +114,9 @@ public final class QualityCommand implements Callable<Integer> {
         }
         if (stages.isEmpty() && (samples != null || steps != null)) {
             throw new IllegalArgumentException("--generator-samples and --segmentation-steps need --stages");
+        }
+        if (!steering.isEmpty() && !stages.contains(Stage.STEERED)) {
+            throw new IllegalArgumentException("--steer changes only the stage STEERED; add --stages STEERED");
         }
         if (!stages.isEmpty() && data != null) {
             throw new IllegalArgumentException("--stages scores finished runs; leave out --data");

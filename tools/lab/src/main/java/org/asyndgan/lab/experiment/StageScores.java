@@ -163,10 +163,8 @@ record StageScores(RunFolder folder, LocalData data, RunSettings run, int seeds,
     private double[] dice(List<TrainingSample> samples, long seed) {
         try (var uNet = new SegmentationTraining(run.with("seed", seed), List.of())) {
             uNet.learnFrom(samples);
-            while (!uNet.isFinished()) {
-                uNet.step();
-                Progress.report("steps", uNet.steps(), run.segmentation().steps());
-            }
+            uNet.finish(
+                    steps -> Progress.report("steps", steps, run.segmentation().steps()));
             List<SiteFolder> trainingPatients = data.sites().stream()
                     .map(StageScores::testingOnTrainingCases)
                     .toList();

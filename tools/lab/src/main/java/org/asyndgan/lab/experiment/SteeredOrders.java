@@ -36,7 +36,7 @@ final class SteeredOrders implements AutoCloseable {
             List<CaseRenderer.Order> plain) {
         this.folder = folder;
         this.masks = masks;
-        this.centre = DraftUNet.of(folder, "centre", () -> drafts(renderer, plain));
+        this.centre = DraftUNet.of(folder, "centre-of-" + plain.size() + "-cases", () -> drafts(renderer, plain));
     }
 
     /** Samples some of the cases with other noise than the data set's, and keeps the estimates of the last noise level. */

@@ -13,7 +13,13 @@ import java.util.Map;
  */
 record SteeringSettings(double strength, double siteWeight, double minSigma, double share) {
 
-    private static final SteeringSettings DEFAULT = new SteeringSettings(0.07, 1, 0.3, 1);
+    private static final double STRENGTH = 0.07;
+    private static final double SITE_WEIGHT = 1;
+    private static final double MIN_SIGMA = 0.3;
+    private static final double SHARE = 1;
+
+    static final String DEFAULTS =
+            "strength=" + STRENGTH + ",site=" + SITE_WEIGHT + ",sigma=" + MIN_SIGMA + ",share=" + SHARE;
 
     SteeringSettings {
         if (!(strength >= 0 && siteWeight >= 0 && minSigma >= 0 && share >= 0 && share <= 1)) {
@@ -28,9 +34,9 @@ record SteeringSettings(double strength, double siteWeight, double minSigma, dou
             throw new IllegalArgumentException("--steer was given " + changes.keySet() + "; choose from " + names);
         }
         return new SteeringSettings(
-                changes.getOrDefault("strength", DEFAULT.strength),
-                changes.getOrDefault("site", DEFAULT.siteWeight),
-                changes.getOrDefault("sigma", DEFAULT.minSigma),
-                changes.getOrDefault("share", DEFAULT.share));
+                changes.getOrDefault("strength", STRENGTH),
+                changes.getOrDefault("site", SITE_WEIGHT),
+                changes.getOrDefault("sigma", MIN_SIGMA),
+                changes.getOrDefault("share", SHARE));
     }
 }
