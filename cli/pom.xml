@@ -9,6 +9,7 @@
   <description>The asyndgan command: runs the whole pipeline on one machine or a single worker, and sets up federations</description>
 
   <properties>
+    <tests.compiler>${tests.late-compiler}</tests.compiler>
     <forkCount>${tests.forks}</forkCount>
     <dist.name>asyndgan-${project.version}</dist.name>
     <dist.folder>${project.build.directory}/dist/${dist.name}</dist.folder>

@@ -9,6 +9,7 @@
   <description>The paper's experiments, benchmarks, the soak test and simulations of whole federations; not part of the distribution</description>
 
   <properties>
+    <tests.compiler>${tests.late-compiler}</tests.compiler>
     <forkCount>${tests.forks}</forkCount>
     <!-- libtorch's JavaCPP version, which does not change ND4J's results. -->
     <javacpp.version>1.5.14</javacpp.version>

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** {@code asyndgan attack} on a tiny run, and on data alone. */
 @Tag("long")
+@Tag("lab")
 class AttackCommandIT {
 
     private static final int SIDE = 32;

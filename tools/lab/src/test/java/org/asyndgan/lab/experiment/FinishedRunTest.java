@@ -30,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** {@code quality} and the hostile site, on a tiny run of three sites. */
 @Tag("long")
+@Tag("lab")
 class FinishedRunTest {
 
     /** The synthetic squares are fainter than the real ones, so the rounds can improve on them. */
