@@ -175,7 +175,7 @@ public final class Comparison {
             if (set.equals(TrainingSet.FEDAVG)) {
                 new FedAvgBaseline(run, real, trainingPatients()).train(uNet, steps);
             } else {
-                finish(uNet, step -> steps.accept(before + step));
+                uNet.finish(step -> steps.accept(before + step));
             }
             save(set, uNet);
             return result.apply(uNet);
@@ -205,7 +205,7 @@ public final class Comparison {
                 run.with("segmentation.steps", Math.max(1, run.segmentation().steps() - fineTuningSteps()));
         try (SegmentationTraining uNet = new SegmentationTraining(own, validation(set))) {
             uNet.learnFrom(synthetic);
-            finish(uNet, steps);
+            uNet.finish(steps);
             return uNet.parameters().values();
         }
     }
@@ -228,10 +228,6 @@ public final class Comparison {
         return real.validationBySite().keySet().stream()
                 .filter(site -> !set.kind().isPerSite() || set.ownSites().contains(site))
                 .toList();
-    }
-
-    private static void finish(SegmentationTraining uNet, LongConsumer steps) {
-        uNet.finish(steps);
     }
 
     /** Scores a trained U-Net on the test cases. */

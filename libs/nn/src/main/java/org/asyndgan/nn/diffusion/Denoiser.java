@@ -184,7 +184,6 @@ public record Denoiser(int channels, int labels, int styles) implements Architec
     /** Converts ∂L/∂D into ∂L/∂x, both [B, C, H, W], after the network's forward pass of this batch. */
     FloatTensor imageGradient(Network network, NoisyBatch batch, FloatTensor ofDenoised) {
         NamedTensors outputs = NamedTensors.of(DENOISED, ofDenoised);
-
         FloatTensor ofResidual = normalized(
                         network.inputGradient(NORMALIZED, outputs), free(batch), componentSigmas(batch))
                 .plus(1, network.inputGradient(RESIDUAL, outputs));

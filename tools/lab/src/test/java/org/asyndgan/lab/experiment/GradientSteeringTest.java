@@ -46,6 +46,14 @@ class GradientSteeringTest {
     }
 
     @Test
+    void aStrengthOfZeroChangesNothing() {
+        var settings = SteeringSettings.of(Map.of("strength", 0.0, "site", 2.0));
+        var steering = new GradientSteering(settings, new ClassLayout(2, false), uNet, uNet, new SplittableRandom(1));
+
+        assertThat(steering.denoise(draft, batch(1))).isEqualTo(draft.denoise(batch(1)));
+    }
+
+    @Test
     void lowNoiseIsNotSteered() {
         assertThat(steered(0, batch(0.25f))).isEqualTo(draft.denoise(batch(0.25f)));
     }
