@@ -11,7 +11,8 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.asyndgan.base.CodedException;
-import org.asyndgan.imaging.volume.DicomFile.Element;
+import org.asyndgan.imaging.dicom.DicomFile;
+import org.asyndgan.imaging.dicom.Tag;
 
 /**
  * The files of one volume or radiograph within a folder, which a scanner or a planning system may have filled with a whole study.
@@ -29,8 +30,8 @@ public record DicomScan(Path entry, String name, List<Path> files) {
     private static final String SECONDARY_CAPTURE = "1.2.840.10008.5.1.4.1.1.7";
 
     /** What may tell the volumes of one series apart, such as its echoes or contrast phases. */
-    private static final List<Element> REPETITIONS =
-            List.of(Element.ECHO, Element.TEMPORAL_POSITION, Element.IMAGE_TYPE, Element.ACQUISITION);
+    private static final List<Tag> REPETITIONS =
+            List.of(Tag.ECHO, Tag.TEMPORAL_POSITION, Tag.IMAGE_TYPE, Tag.ACQUISITION);
 
     /**
      * Sorts the DICOM files of a folder into scans by their headers. Subfolders are not searched.
@@ -65,13 +66,13 @@ public record DicomScan(Path entry, String name, List<Path> files) {
 
     /** Whether nothing in a file's header says that it is something other than a slice of a scan. */
     static boolean isImage(DicomFile file) {
-        String modality = file.text(Element.MODALITY).orElse("");
+        String modality = file.text(Tag.MODALITY).orElse("");
         boolean isScreenCapture = TOMOGRAPHY.contains(modality)
-                && !file.has(Element.POSITION)
-                && file.text(Element.SOP_CLASS).orElse("").startsWith(SECONDARY_CAPTURE);
+                && !file.has(Tag.POSITION)
+                && file.text(Tag.SOP_CLASS).orElse("").startsWith(SECONDARY_CAPTURE);
         return !OTHER_OBJECTS.contains(modality)
                 && !isScreenCapture
-                && !file.text(Element.IMAGE_TYPE).orElse("").matches(".*(LOCALIZER|SCREEN SAVE).*");
+                && !file.text(Tag.IMAGE_TYPE).orElse("").matches(".*(LOCALIZER|SCREEN SAVE).*");
     }
 
     /** An export that was repeated leaves each file twice, under two names. */
@@ -119,26 +120,26 @@ public record DicomScan(Path entry, String name, List<Path> files) {
             Optional<String> content) {
 
         static Header of(DicomFile file) {
-            String position = file.text(Element.POSITION).orElse("");
-            String number = file.text(Element.SERIES_NUMBER)
+            String position = file.text(Tag.POSITION).orElse("");
+            String number = file.text(Tag.SERIES_NUMBER)
                     .filter(text -> text.matches("\\d{1,12}"))
                     .map(text -> "series" + text + "-")
                     .orElse("");
             return new Header(
                     file.path(),
-                    file.has(Element.ROWS),
+                    file.has(Tag.ROWS),
                     Radiograph.isOne(file),
                     number + Listing.name(file.path()).replaceFirst("\\.dcm$", ""),
-                    file.text(Element.SERIES).orElse(""),
+                    file.text(Tag.SERIES).orElse(""),
                     position,
                     REPETITIONS.stream()
                             .map(element -> file.text(element).orElse(""))
                             .toList(),
-                    file.text(Element.SOP_INSTANCE)
+                    file.text(Tag.SOP_INSTANCE)
                             .map(uid -> uid
                                     + position
-                                    + file.text(Element.INSTANCE_NUMBER)
-                                    + file.bytes(Element.PIXELS).hashCode()));
+                                    + file.text(Tag.INSTANCE_NUMBER)
+                                    + file.pixels().hashCode()));
         }
     }
 }

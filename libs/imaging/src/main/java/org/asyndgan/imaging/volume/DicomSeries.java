@@ -10,7 +10,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
-import org.asyndgan.imaging.volume.DicomFile.Element;
+import org.asyndgan.imaging.dicom.DicomFile;
+import org.asyndgan.imaging.dicom.Tag;
 import org.asyndgan.imaging.volume.DicomSlice.Place;
 import org.asyndgan.imaging.volume.VolumeFormat.Use;
 
@@ -66,7 +67,7 @@ final class DicomSeries {
         try {
             return DicomScan.filesOf(entry)
                     .findFirst()
-                    .flatMap(file -> DicomFile.read(file).text(Element.PATIENT_ID));
+                    .flatMap(file -> DicomFile.read(file).text(Tag.PATIENT_ID));
         } catch (CodedException e) {
             // Loading the case will fail, and explain why.
             return Optional.empty();
@@ -102,7 +103,7 @@ final class DicomSeries {
 
     private static String whyNoScan(Path entry) {
         List<String> modalities = DicomScan.filesOf(entry)
-                .flatMap(file -> DicomFile.read(file).text(Element.MODALITY).stream())
+                .flatMap(file -> DicomFile.read(file).text(Tag.MODALITY).stream())
                 .toList();
         if (modalities.contains("RTSTRUCT")) {
             return "it contains contours (RTSTRUCT) but no pixels. Replace it by the masks of plastimatch convert --input FILE"
@@ -135,8 +136,8 @@ final class DicomSeries {
     private static DicomSlice slice(DicomScan scan, DicomFile file, Use use) {
         SizeLimits.voxels(
                 scan.entry(),
-                file.number(Element.COLUMNS, 0),
-                file.number(Element.ROWS, 0),
+                file.number(Tag.COLUMNS, 0),
+                file.number(Tag.ROWS, 0),
                 scan.files().size());
         return DicomSlice.of(file, use);
     }

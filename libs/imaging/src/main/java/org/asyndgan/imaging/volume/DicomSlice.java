@@ -1,10 +1,14 @@
 package org.asyndgan.imaging.volume;
 
+import java.io.ByteArrayOutputStream;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.util.Arrays;
 import java.util.Optional;
-import org.asyndgan.imaging.volume.DicomFile.Element;
+import org.asyndgan.imaging.dicom.DicomFile;
+import org.asyndgan.imaging.dicom.Tag;
+import org.asyndgan.imaging.dicom.TransferSyntax;
 import org.asyndgan.imaging.volume.VolumeFormat.Use;
 
 /**
@@ -53,49 +57,51 @@ record DicomSlice(
     /** Decodes a slice; fails with ADG-206 if the file is unsupported. */
     static DicomSlice of(DicomFile file, Use use) {
         requireSupported(file, use);
-        int height = file.number(Element.ROWS, 0);
-        int width = file.number(Element.COLUMNS, 0);
-        double[] spacing = file.numbers(Element.PIXEL_SPACING, 2).orElse(new double[0]);
+        int height = file.number(Tag.ROWS, 0);
+        int width = file.number(Tag.COLUMNS, 0);
+        double[] spacing = file.numbers(Tag.PIXEL_SPACING, 2).orElse(new double[0]);
         if (Arrays.stream(spacing).anyMatch(mm -> mm <= 0)) {
             throw file.refused("its pixel spacing is " + Arrays.toString(spacing) + " mm");
         }
         DicomPixels pixels = DicomPixels.of(file, height * width, use);
         return new DicomSlice(
                 file.path().getFileName().toString(),
-                file.numbers(Element.INSTANCE_NUMBER, 1).map(one -> one[0]),
+                file.numbers(Tag.INSTANCE_NUMBER, 1).map(one -> one[0]),
                 place(file, spacing),
                 spacing,
                 height,
                 width,
-                file.text(Element.PHOTOMETRIC).orElse("").equals("MONOCHROME1"),
+                file.text(Tag.PHOTOMETRIC).orElse("").equals("MONOCHROME1"),
                 pixels.rounding(),
                 pixels.values());
     }
 
     static void requireSupported(DicomFile file, Use use) {
-        double frames = file.numbers(Element.FRAMES, 1).orElse(new double[] {1})[0];
-        if (file.has(Element.SEGMENTATION_TYPE)) {
+        double frames = file.numbers(Tag.FRAMES, 1).orElse(new double[] {1})[0];
+        if (file.has(Tag.SEGMENTATION_TYPE)) {
             throw file.refused(SEGMENTATION);
         }
-        if (!file.has(Element.ROWS)) {
+        if (!file.has(Tag.ROWS)) {
             throw file.refused(
                     "it belongs to a series of images, but has no pixels, so it may be truncated. Export it again");
         }
-        file.requireDecodable();
-        if (frames != 1 || file.has(Element.FUNCTIONAL_GROUPS)) {
+        if (!file.syntax().reading().isOurs()) {
+            throw file.refused(TransferSyntax.refusal(file.syntax().uid()));
+        }
+        if (frames != 1 || file.has(Tag.FUNCTIONAL_GROUPS)) {
             throw file.refused(
                     "it is enhanced multi-frame DICOM, with several slices per file (here " + Math.round(frames)
                             + "). Convert the series to NIfTI with dcm2niix -z y -f CASE -o OUT IN, or export it as classic"
                             + " DICOM, one slice per file");
         }
-        int rows = file.number(Element.ROWS, 0);
-        int columns = file.number(Element.COLUMNS, 0);
+        int rows = file.number(Tag.ROWS, 0);
+        int columns = file.number(Tag.COLUMNS, 0);
         SizeLimits.requireDicomBytes(
                 file.path(),
                 "the size of its " + columns + " x " + rows + " pixels",
-                (long) rows * columns * Math.max(1, file.number(Element.BITS_ALLOCATED, 16) / Byte.SIZE));
-        String photometric = file.text(Element.PHOTOMETRIC).orElse("not given");
-        if (file.number(Element.SAMPLES_PER_PIXEL, 1) != 1 || !photometric.matches("MONOCHROME[12]")) {
+                (long) rows * columns * Math.max(1, file.number(Tag.BITS_ALLOCATED, 16) / Byte.SIZE));
+        String photometric = file.text(Tag.PHOTOMETRIC).orElse("not given");
+        if (file.number(Tag.SAMPLES_PER_PIXEL, 1) != 1 || !photometric.matches("MONOCHROME[12]")) {
             throw file.refused("its pixels are " + photometric + ", but only MONOCHROME1 and MONOCHROME2 are"
                     + " supported. Save colour images as PNG, TIFF or JPEG; they need no import");
         }
@@ -103,20 +109,20 @@ record DicomSlice(
             throw file.refused("it shows 0 as white (MONOCHROME1), so the background value is"
                     + " ambiguous. Save labels as MONOCHROME2, or as NIfTI");
         }
-        if (file.has(Element.LOOKUP_TABLE)) {
+        if (file.has(Tag.LOOKUP_TABLE)) {
             throw file.refused("it has a Modality LUT, but only slope and intercept are supported."
                     + " Convert the series to NIfTI with dcm2niix -z y -f CASE -o OUT IN");
         }
     }
 
     private static Optional<Place> place(DicomFile file, double[] spacing) {
-        Optional<double[]> position = file.numbers(Element.POSITION, 3);
-        Optional<double[]> orientation = file.numbers(Element.ORIENTATION, 6);
+        Optional<double[]> position = file.numbers(Tag.POSITION, 3);
+        Optional<double[]> orientation = file.numbers(Tag.ORIENTATION, 6);
         if (position.isEmpty() || orientation.isEmpty() || spacing.length == 0) {
             return Optional.empty();
         }
         double[] cosines = orientation.get();
-        double thickness = file.numbers(Element.THICKNESS, 1).orElse(new double[] {1})[0];
+        double thickness = file.numbers(Tag.THICKNESS, 1).orElse(new double[] {1})[0];
         // PixelSpacing lists the row spacing (the vertical step) first.
         Place place = new Place(
                 position.get(),
@@ -133,9 +139,9 @@ record DicomSlice(
     private record DicomPixels(double rounding, float[] values) {
 
         static DicomPixels of(DicomFile file, int count, Use use) {
-            int allocated = file.number(Element.BITS_ALLOCATED, 16);
-            int stored = file.number(Element.BITS_STORED, allocated);
-            int unused = file.number(Element.HIGH_BIT, stored - 1) + 1 - stored;
+            int allocated = file.number(Tag.BITS_ALLOCATED, 16);
+            int stored = file.number(Tag.BITS_STORED, allocated);
+            int unused = file.number(Tag.HIGH_BIT, stored - 1) + 1 - stored;
             boolean isStorable = (allocated == 8 || allocated == 16 || allocated == 32)
                     && stored >= 1
                     && unused >= 0
@@ -145,12 +151,12 @@ record DicomSlice(
                 throw file.refused("its " + count + " pixels of " + stored + " bits in " + allocated
                         + " do not fit into their " + pixels.remaining() + " bytes");
             }
-            double slope = file.numbers(Element.SLOPE, 1).orElse(new double[] {1})[0];
-            double intercept = file.numbers(Element.INTERCEPT, 1).orElse(new double[] {0})[0];
+            double slope = file.numbers(Tag.SLOPE, 1).orElse(new double[] {1})[0];
+            double intercept = file.numbers(Tag.INTERCEPT, 1).orElse(new double[] {0})[0];
             if (slope == 0 || !Double.isFinite(slope) || !Double.isFinite(intercept)) {
                 throw file.refused("it has an invalid rescale slope or intercept: " + slope + " and " + intercept);
             }
-            boolean isSigned = file.number(Element.IS_SIGNED, 0) == 1;
+            boolean isSigned = file.number(Tag.IS_SIGNED, 0) == 1;
             PaddingRange padding = use == Use.LABEL ? PaddingRange.NONE : PaddingRange.of(file, isSigned);
             float[] values = new float[count];
             int above = Long.SIZE - stored - unused;
@@ -165,9 +171,9 @@ record DicomSlice(
         }
 
         private static ByteBuffer decoded(DicomFile file, int count, int bytes) {
-            ByteBuffer pixels = file.bytes(Element.PIXELS);
+            ByteBuffer pixels = file.isEncapsulated() ? joined(file) : file.pixels();
             try {
-                return switch (file.reading()) {
+                return switch (file.syntax().reading()) {
                     case RUN_LENGTHS -> RleDecoder.decode(pixels, count, bytes);
                     case JPEG -> LosslessJpeg.decode(pixels, count, bytes);
                     default -> pixels;
@@ -175,6 +181,14 @@ record DicomSlice(
             } catch (BufferUnderflowException | IndexOutOfBoundsException | IllegalArgumentException e) {
                 throw file.refused("its compressed pixel data is truncated or damaged", e);
             }
+        }
+
+        private static ByteBuffer joined(DicomFile file) {
+            var frame = new ByteArrayOutputStream();
+            file.fragments().stream()
+                    .skip(1)
+                    .forEach(part -> frame.write(part.array(), part.arrayOffset(), part.remaining()));
+            return ByteBuffer.wrap(frame.toByteArray()).order(ByteOrder.LITTLE_ENDIAN);
         }
 
         private static long raw(ByteBuffer pixels, int i, int bits) {
@@ -192,12 +206,12 @@ record DicomSlice(
         static final PaddingRange NONE = new PaddingRange(0, -1);
 
         static PaddingRange of(DicomFile file, boolean isSigned) {
-            int first = file.number(Element.PADDING, -1);
+            int first = file.number(Tag.PADDING, -1);
             if (first < 0) {
                 return NONE;
             }
             long one = value(first, isSigned);
-            long other = value(file.number(Element.PADDING_LIMIT, first), isSigned);
+            long other = value(file.number(Tag.PADDING_LIMIT, first), isSigned);
             return new PaddingRange(Math.min(one, other), Math.max(one, other));
         }
 

@@ -9,8 +9,9 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
+import org.asyndgan.imaging.dicom.DicomFile;
+import org.asyndgan.imaging.dicom.Tag;
 import org.asyndgan.imaging.image.RawImage;
-import org.asyndgan.imaging.volume.DicomFile.Element;
 import org.asyndgan.imaging.volume.VolumeFormat.Use;
 
 /** Recognises and decodes DICOM radiographs. They are projections, so each file is a picture and not a slice of a volume. */
@@ -45,9 +46,9 @@ public final class Radiograph {
     }
 
     static boolean isOne(DicomFile file) {
-        String modality = file.text(Element.MODALITY).orElse("");
+        String modality = file.text(Tag.MODALITY).orElse("");
         boolean hasPosition =
-                file.text(Element.POSITION).filter(text -> !text.isBlank()).isPresent();
+                file.text(Tag.POSITION).filter(text -> !text.isBlank()).isPresent();
         return MODALITIES.contains(modality) && !(hasPosition && ALSO_VOLUMES.contains(modality));
     }
 
@@ -85,7 +86,7 @@ public final class Radiograph {
     public static Size size(Path entry) {
         DicomFile file = DicomFile.read(onlyFile(entry));
         DicomSlice.requireSupported(file, Use.IMAGE);
-        return new Size(file.number(Element.ROWS, 0), file.number(Element.COLUMNS, 0));
+        return new Size(file.number(Tag.ROWS, 0), file.number(Tag.COLUMNS, 0));
     }
 
     private static Path onlyFile(Path entry) {

@@ -22,7 +22,7 @@ public final class SizeLimits {
     /** The samples of four bands must fit into one array. */
     private static final int MAX_PIXELS = 1 << 28;
 
-    static final int MAX_DICOM_BYTES = 1 << 28;
+    public static final int MAX_DICOM_BYTES = 1 << 28;
 
     /** Before and after the voxels of a volume file. */
     static final int MAX_EXTRA_BYTES = 1 << 24;
@@ -58,7 +58,8 @@ public final class SizeLimits {
         }
     }
 
-    static void requireDicomBytes(Path file, String what, long bytes) {
+    /** Requires one DICOM file, or its content, to be within the limit. */
+    public static void requireDicomBytes(Path file, String what, long bytes) {
         if (bytes > MAX_DICOM_BYTES) {
             throw exceeded(
                     file,
@@ -77,7 +78,7 @@ public final class SizeLimits {
     }
 
     /** Reads to the end of a stream, or until it has passed a limit, and returns the number of bytes. */
-    static long skip(InputStream in, int limit) throws IOException {
+    public static long skip(InputStream in, int limit) throws IOException {
         byte[] chunk = new byte[CHUNK_BYTES];
         long count = 0;
         while (count <= limit) {

@@ -406,7 +406,6 @@ class DicomSeriesTest {
         @CsvSource(
                 delimiter = '|',
                 value = {
-                    "1.2.840.10008.1.2.2     | it is encoded as explicit VR big endian",
                     "1.2.840.10008.1.2.4.50  | it is compressed as JPEG baseline, lossy",
                     "1.2.840.10008.1.2.4.80  | it is compressed as JPEG-LS lossless",
                     "1.2.840.10008.1.2.4.91  | it is compressed as JPEG 2000"

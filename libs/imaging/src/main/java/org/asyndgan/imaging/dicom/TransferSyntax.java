@@ -1,10 +1,11 @@
-package org.asyndgan.imaging.volume;
+package org.asyndgan.imaging.dicom;
 
+import java.nio.ByteOrder;
 import java.util.Arrays;
 import java.util.Optional;
 
 /** The DICOM transfer syntaxes for images (PS3.6) and their decoders. */
-enum TransferSyntax {
+public enum TransferSyntax {
     IMPLICIT("1.2.840.10008.1.2", "implicit VR little endian", Reading.RAW),
     EXPLICIT("1.2.840.10008.1.2.1", "explicit VR little endian", Reading.RAW),
     DEFLATED("1.2.840.10008.1.2.1.99", "deflated explicit VR little endian", Reading.RAW),
@@ -38,12 +39,21 @@ enum TransferSyntax {
         return Arrays.stream(values()).filter(syntax -> syntax.uid.equals(uid)).findFirst();
     }
 
-    Reading reading() {
+    /** The byte order of the elements and of raw pixels. */
+    public ByteOrder order() {
+        return this == BIG_ENDIAN ? ByteOrder.BIG_ENDIAN : ByteOrder.LITTLE_ENDIAN;
+    }
+
+    public String uid() {
+        return uid;
+    }
+
+    public Reading reading() {
         return reading;
     }
 
     /** Returns the error message and remedy for an unsupported syntax, without a full stop. */
-    static String refusal(String uid) {
+    public static String refusal(String uid) {
         Optional<TransferSyntax> known = of(uid);
         if (known.isEmpty()) {
             return uid.startsWith(VIDEO)
@@ -57,7 +67,7 @@ enum TransferSyntax {
     }
 
     /** How pixel data is decoded: by a built-in decoder, or by an external tool that is recommended to the user. */
-    enum Reading {
+    public enum Reading {
         RAW(""),
         RUN_LENGTHS(""),
         JPEG(""),
@@ -70,7 +80,7 @@ enum TransferSyntax {
             this.tool = tool;
         }
 
-        boolean isOurs() {
+        public boolean isOurs() {
             return tool.isEmpty();
         }
     }

@@ -1,0 +1,2 @@
+/** The encoding of DICOM files: their elements and sequences, whatever object they describe. */
+package org.asyndgan.imaging.dicom;
