@@ -138,7 +138,7 @@ public record CaseFacts(
                     label.histogram()[0],
                     loaded.isWhiteZero(),
                     loaded.scan().hasLabelsInAir(label::at),
-                    loaded.scan().volume().map(Slices::hiddenSegments).orElse(List.of()),
+                    loaded.hiddenSegments(),
                     survey,
                     LabelCoverage.of(loaded));
         }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.IntSummaryStatistics;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.asyndgan.base.CodedException;
@@ -57,10 +58,15 @@ public final class Foreground {
     }
 
     private static IntSummaryStatistics read(Path label) {
-        if (!FileFormats.hasPictureExtension(label)) {
+        boolean isPicture = FileFormats.isPicture(label);
+        if (!isPicture && (!PictureFolder.isOne(label) || VolumeFiles.isSegmentFolder(label))) {
             return VolumeFiles.labelValues(label);
         }
-        RawImage picture = picture(label);
-        return IntStream.range(0, picture.size()).map(picture::at).summaryStatistics();
+        return (isPicture ? List.of(label) : PictureFolder.of(label).files())
+                .stream()
+                        .map(Foreground::picture)
+                        .flatMapToInt(
+                                picture -> IntStream.range(0, picture.size()).map(picture::at))
+                        .summaryStatistics();
     }
 }

@@ -98,6 +98,22 @@ public final class LabelReader {
     }
 
     public RawImage unmapped(StoredImage label, Path file) {
+        requireExactValues(label, file);
+        RawImage numbers = label.numbers(isByIndex());
+        if (table.isPresent()) {
+            return table.get().apply(numbers, file);
+        }
+        if (numbers.channels() != 1) {
+            throw new DatasetException(
+                    ErrorCode.LABEL_FORMAT_UNSUITABLE,
+                    "Label " + file + " is in colour. Labels need one integer class per pixel: save it as greyscale or"
+                            + " with a palette.");
+        }
+        label.palette().ifPresent(palette -> requireSamePalette(palette, numbers, file));
+        return numbers;
+    }
+
+    static void requireExactValues(StoredImage label, Path file) {
         if (label.isLossy()) {
             throw new DatasetException(
                     ErrorCode.LABEL_FORMAT_UNSUITABLE,
@@ -114,18 +130,6 @@ public final class LabelReader {
                             + " 16 bits per sample.");
         }
         requireHarmlessAlpha(label, file);
-        RawImage numbers = label.numbers(isByIndex());
-        if (table.isPresent()) {
-            return table.get().apply(numbers, file);
-        }
-        if (numbers.channels() != 1) {
-            throw new DatasetException(
-                    ErrorCode.LABEL_FORMAT_UNSUITABLE,
-                    "Label " + file + " is in colour. Labels need one integer class per pixel: save it as greyscale or"
-                            + " with a palette.");
-        }
-        label.palette().ifPresent(palette -> requireSamePalette(palette, numbers, file));
-        return numbers;
     }
 
     private static void requireHarmlessAlpha(StoredImage label, Path file) {

@@ -72,6 +72,7 @@ public record DatasetFolder(Path root, List<SiteFolder> sites, List<String> skip
             manifest.ifPresent(ManifestFiles::requireSiteColumn);
         }
         if (names.isEmpty()) {
+            OtherLayouts.requireNoCoco(root);
             throw new DatasetException(
                     ErrorCode.NO_IMAGES,
                     "Folder " + root + " contains no site. A site is a folder with the subfolders images and labels.");
@@ -240,6 +241,7 @@ public record DatasetFolder(Path root, List<SiteFolder> sites, List<String> skip
     private static boolean isSite(Path folder) {
         return NnUnet.isOne(folder)
                 || FrozenSite.isOne(folder)
+                || MonaiLabel.in(folder).isPresent()
                 || (Files.isDirectory(folder.resolve("images")) && Files.isDirectory(folder.resolve("labels")));
     }
 

@@ -87,7 +87,10 @@ public final class ScanTree {
     /** Lists the files and DICOM series of a tree, without the excluded folder and the labels of a site's folder. */
     private List<Path> entriesOf(Path folder, Set<Path> ancestors) throws IOException {
         boolean isLabels = Listing.name(folder).startsWith("labels")
-                && Files.isDirectory(folder.resolveSibling(Listing.name(folder).replaceFirst("labels", "images")));
+                && (Files.isDirectory(folder.resolveSibling(Listing.name(folder).replaceFirst("labels", "images")))
+                        || MonaiLabel.in(folder.getParent())
+                                .filter(found -> found.labels().startsWith(folder))
+                                .isPresent());
         if (isSameFolder(folder, excluded)
                 || (isLabels && !ancestors.isEmpty())
                 || !ancestors.add(folder.toRealPath())) {

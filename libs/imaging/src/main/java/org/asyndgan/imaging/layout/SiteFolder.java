@@ -20,7 +20,7 @@ import org.asyndgan.imaging.problem.DatasetException;
 import org.asyndgan.imaging.volume.Listing;
 
 /**
- * One site's folder: {@code images/NAME.ext} and {@code labels/NAME.ext}, the {@link NnUnet} layout, or a {@link FrozenSite}.
+ * One site's folder: {@code images/NAME.ext} and {@code labels/NAME.ext}, the layout of {@link NnUnet} or {@link MonaiLabel}, or a {@link FrozenSite}.
  *
  * <p>A {@code manifest.csv} in the folder or its parent selects the images and defines the split. Otherwise nnU-Net's
  * test folders or {@link HeldOut} define it.

@@ -5,7 +5,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,6 +17,7 @@ import java.util.stream.Stream;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.imaging.labels.ColourTable;
 import org.asyndgan.imaging.labels.LabelMapping;
+import org.asyndgan.imaging.labels.PictureFolder;
 import org.asyndgan.imaging.patients.CaseFiles;
 import org.asyndgan.imaging.patients.HeldOut;
 import org.asyndgan.imaging.patients.NearDuplicates;
@@ -37,6 +37,7 @@ final class SiteScanner {
     private final Path folder;
     private final Optional<Manifest> manifest;
     private final boolean isOfRun;
+    private final Optional<MonaiLabel> monai;
     private final SkippedFiles.Count skipped = new SkippedFiles.Count();
     private final List<Path> unsupported = new ArrayList<>();
 
@@ -52,10 +53,11 @@ final class SiteScanner {
         this.folder = folder;
         this.manifest = manifest;
         this.isOfRun = manifest.filter(Manifest::isOfRun).isPresent();
+        this.monai = MonaiLabel.in(folder);
         this.declared = isOfRun ? DatasetJson.asWritten(folder) : DatasetJson.in(folder);
         List<Path> imageFiles = entries("images");
         Map<String, Path> byName = new TreeMap<>();
-        for (Path label : entries("labels")) {
+        for (Path label : withPictureFolders(entries("labels"), imageFiles)) {
             String name = ScanFiles.baseName(label).orElse(Listing.name(label));
             Path duplicate = byName.put(name, label);
             if (duplicate != null) {
@@ -71,7 +73,25 @@ final class SiteScanner {
                         && (isNnUnet || pairing.hasLabel(name)),
                 declared.channelNames());
         this.labels = pairing.byImage(images.keySet());
+        unsupported.stream().filter(entry -> !VolumeFiles.isCompanion(entry)).forEach(skipped::addInside);
         countBeside();
+    }
+
+    /** Adds the folders with one picture per structure. Beside other labels, such a folder needs the very name of an image. */
+    private List<Path> withPictureFolders(List<Path> labelFiles, List<Path> imageFiles) {
+        Set<String> unlabelled = imageFiles.stream().map(this::baseName).collect(Collectors.toSet());
+        labelFiles.forEach(label -> unlabelled.remove(ScanFiles.baseName(label).orElse(Listing.name(label))));
+        List<Path> folders = unsupported.stream()
+                .filter(entry -> isIn("labels", entry) && PictureFolder.isOne(entry))
+                .filter(entry -> labelFiles.isEmpty() || unlabelled.contains(Listing.name(entry)))
+                .map(Listing::requireDecodable)
+                .toList();
+        unsupported.removeAll(Set.copyOf(folders));
+        folders.stream()
+                .flatMap(label -> Listing.all(label).stream())
+                .filter(file -> !FileFormats.isPicture(file) && !VolumeFiles.isCompanion(file))
+                .forEach(skipped::addInside);
+        return Stream.concat(labelFiles.stream(), folders.stream()).toList();
     }
 
     private String baseName(Path image) {
@@ -141,9 +161,15 @@ final class SiteScanner {
                 throw unpaired("Label " + label, "image", name);
             }
         });
-        return images.values().stream()
-                .map(scan -> caseOf(scan, Optional.empty(), Map.of()))
-                .toList();
+        List<CaseFiles> cases = new ArrayList<>();
+        for (ScanFiles scan : images.values()) {
+            if (monai.isPresent() && !labels.isEmpty() && !labels.containsKey(scan.name())) {
+                skipped.addUnlabelled(scan.first());
+            } else {
+                cases.add(caseOf(scan, Optional.empty(), Map.of()));
+            }
+        }
+        return cases;
     }
 
     private CaseFiles caseOf(ScanFiles scan, Optional<Split> split, Map<String, String> metadata) {
@@ -151,16 +177,26 @@ final class SiteScanner {
         if (!labels.containsKey(name)) {
             throw unpaired("Image " + scan.first(), "label", name);
         }
+        Path label = labels.get(name);
+        if (scan.isVolume()
+                && PictureFolder.isOne(label)
+                && !VolumeFiles.isSegmentFolder(label)
+                && ScanFiles.baseName(label).isEmpty()) {
+            throw new DatasetException(
+                    ErrorCode.UNPAIRED_FILE, "Volume " + scan.first() + " has no label" + howToConvert(label));
+        }
         Split known = split.or(() -> NnUnet.split(folder, scan.first())).orElse(null);
-        var files = new CaseFiles(scan, labels.get(name), known, metadata, name);
+        var files = new CaseFiles(scan, label, known, metadata, name);
         return files.inGroup(files.namedPatient());
     }
 
     private DatasetException unpaired(String subject, String lacking, String name) {
-        Optional<Path> other =
-                unsupported(path -> path.getParent().getFileName().toString().startsWith(lacking)
-                        && new LabelPairing(Map.of(Listing.name(path).replaceFirst("\\.\\D.*", ""), path))
-                                .hasLabel(name));
+        if (labels.isEmpty()) {
+            OtherLayouts.requireNoCoco(folder);
+        }
+        OtherLayouts.requireNoClassFolders(sub("labels"), images.keySet());
+        Optional<Path> other = unsupported(path -> isIn(lacking + "s", path)
+                && new LabelPairing(Map.of(Listing.name(path).replaceFirst("\\.\\D.*", ""), path)).hasLabel(name));
         return new DatasetException(
                 ErrorCode.UNPAIRED_FILE,
                 subject + " has no " + lacking + " named " + name + " in " + sub(lacking + "s")
@@ -201,17 +237,34 @@ final class SiteScanner {
     }
 
     private Path sub(String kind) {
-        return folder.resolve(kind + NnUnet.endings(folder).get(0));
+        return folders(kind).getFirst();
+    }
+
+    private boolean isIn(String kind, Path entry) {
+        return folders(kind).contains(entry.getParent());
+    }
+
+    /** The folders that hold the {@code images} or the {@code labels}. */
+    private List<Path> folders(String kind) {
+        return monai.map(found -> List.of(kind.equals("images") ? found.images() : found.labels()))
+                .orElseGet(() -> NnUnet.endings(folder).stream()
+                        .map(ending -> folder.resolve(kind + ending))
+                        .toList());
     }
 
     private void countBeside() {
-        Set<String> expected = new HashSet<>(Set.of(Manifest.FILE_NAME, ColourTable.FILE_NAME, DatasetJson.FILE_NAME));
-        for (String ending : NnUnet.endings(folder)) {
-            expected.addAll(List.of("images" + ending, "labels" + ending));
+        if (!sub("images").equals(folder)) {
+            Listing.all(folder).stream().filter(entry -> !isExpected(entry)).forEach(skipped::addBeside);
         }
-        Listing.all(folder).stream()
-                .filter(entry -> expected.stream().noneMatch(Listing.name(entry)::equalsIgnoreCase))
-                .forEach(skipped::addBeside);
+    }
+
+    /** Whether the entry is named like a part of a site's folder. */
+    private boolean isExpected(Path entry) {
+        return Stream.concat(
+                        Stream.of(Manifest.FILE_NAME, ColourTable.FILE_NAME, DatasetJson.FILE_NAME),
+                        NnUnet.endings(folder).stream()
+                                .flatMap(ending -> Stream.of("images" + ending, "labels" + ending)))
+                .anyMatch(Listing.name(entry)::equalsIgnoreCase);
     }
 
     /** Returns the cases that a manifest lists. A row names a case or the file of any of its channels. */
@@ -271,14 +324,21 @@ final class SiteScanner {
     /** The supported entries of the {@code images} or {@code labels} folders. */
     private List<Path> entries(String kind) {
         List<Path> entries = new ArrayList<>();
-        for (String ending : NnUnet.endings(folder)) {
-            if (!Files.isDirectory(folder.resolve(kind + ending))) {
+        for (Path inside : folders(kind)) {
+            if (!Files.isDirectory(inside)) {
+                if (kind.equals("labels")) {
+                    OtherLayouts.requireNoCoco(folder);
+                }
                 throw new DatasetException(
                         ErrorCode.NO_IMAGES,
-                        "Folder " + folder + " has no folder " + kind + ending + ". A site folder contains images/NAME"
+                        "Folder " + folder + " has no folder " + inside.getFileName()
+                                + ". A site folder contains images/NAME"
                                 + " and labels/NAME, paired by name, such as images/a.nii.gz and labels/a.nii.gz.");
             }
-            for (Path entry : Listing.all(folder.resolve(kind + ending))) {
+            for (Path entry : Listing.all(inside)) {
+                if (monai.isPresent() && isExpected(entry)) {
+                    continue;
+                }
                 List<Path> series = kind.equals("images") ? nestedSeries(entry) : List.of();
                 if (series.size() == 1) {
                     nested.put(series.get(0), Listing.name(Listing.requireDecodable(entry)));
@@ -294,9 +354,6 @@ final class SiteScanner {
                             .forEach(skipped::addInside);
                 } else {
                     unsupported.add(entry);
-                    if (!VolumeFiles.isCompanion(entry)) {
-                        skipped.addInside(entry);
-                    }
                 }
             }
         }

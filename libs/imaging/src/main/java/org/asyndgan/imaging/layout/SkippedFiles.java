@@ -62,6 +62,7 @@ public record SkippedFiles(
         /** A file in an unsupported format. */
         OTHER_TYPE("of other types"),
         NOT_LISTED("not listed in the manifest"),
+        UNLABELLED("without a final label"),
         BESIDE("outside images and labels");
 
         private final String words;
@@ -199,6 +200,11 @@ public record SkippedFiles(
         void addUnlisted(Path entry) {
             add(Reason.NOT_LISTED);
             images.add(entry);
+        }
+
+        void addUnlabelled(Path image) {
+            add(Reason.UNLABELLED);
+            images.add(image);
         }
 
         private void add(Reason reason) {

@@ -14,9 +14,11 @@ import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.PatientMinimum;
 import org.asyndgan.imaging.labels.ClassTable;
 import org.asyndgan.imaging.labels.LabelMapping;
+import org.asyndgan.imaging.labels.PictureFolder;
 import org.asyndgan.imaging.names.Names;
 import org.asyndgan.imaging.patients.CaseFiles;
 import org.asyndgan.imaging.problem.DatasetException;
+import org.asyndgan.imaging.volume.SlicerSegments;
 import org.asyndgan.imaging.volume.VolumeFiles;
 
 /**
@@ -89,17 +91,21 @@ public final class Structures {
     /** The label value of each of a case's segments; 0 if it is skipped. */
     public static Map<String, Integer> values(CaseFiles files, DatasetJson description) {
         Map<String, Integer> classes = description.classes();
+        // Only a stored run can have segments but no classes: its file list took them for a plain label map.
+        Map<String, Integer> stored = classes.isEmpty() ? SlicerSegments.storedValues(files.label()) : Map.of();
         Map<String, Integer> values = new TreeMap<>();
         for (String segment : segments(files)) {
             values.put(
                     segment,
-                    classOf(name(files, segment), classes).map(classes::get).orElse(0));
+                    classOf(name(files, segment), classes).map(classes::get).orElse(stored.getOrDefault(segment, 0)));
         }
         return values;
     }
 
     private static List<String> segments(CaseFiles files) {
-        return files.scan().isVolume() ? VolumeFiles.segmentNames(files.label()) : List.of();
+        return files.scan().isVolume()
+                ? VolumeFiles.segmentNames(files.label())
+                : PictureFolder.of(files.label()).names();
     }
 
     /** Removes the case's name from {@code CASE_liver} or {@code liver_CASE}, but not a bare number from the end. */

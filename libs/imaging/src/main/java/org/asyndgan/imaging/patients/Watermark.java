@@ -12,6 +12,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.asyndgan.imaging.labels.Foreground;
+import org.asyndgan.imaging.labels.PictureFolder;
 import org.asyndgan.imaging.scan.Scan;
 import org.asyndgan.imaging.volume.Listing;
 import org.asyndgan.imaging.volume.MaskDigest;
@@ -60,7 +61,7 @@ public final class Watermark {
     /** The origin of a file, or the least trusted one in a folder of segments. */
     public static Origin originOf(Path entry) {
         if (Files.isDirectory(entry)) {
-            return VolumeFiles.isSegmentFolder(entry)
+            return VolumeFiles.isSegmentFolder(entry) || PictureFolder.isOne(entry)
                     ? leastTrusted(Listing.all(entry).stream().filter(Files::isRegularFile))
                     : Origin.USER;
         }

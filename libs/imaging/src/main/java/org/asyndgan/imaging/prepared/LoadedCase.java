@@ -1,5 +1,6 @@
 package org.asyndgan.imaging.prepared;
 
+import java.nio.file.Path;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +17,7 @@ import org.asyndgan.imaging.image.Unlabelled;
 import org.asyndgan.imaging.labels.ClassTable;
 import org.asyndgan.imaging.labels.LabelMapping;
 import org.asyndgan.imaging.labels.LabelReader;
+import org.asyndgan.imaging.labels.PictureFolder;
 import org.asyndgan.imaging.layout.SiteFolder;
 import org.asyndgan.imaging.layout.Structures;
 import org.asyndgan.imaging.patients.CaseFiles;
@@ -32,6 +34,7 @@ import org.asyndgan.imaging.volume.SizeLimits;
  * @param storedValues the values in the label file, before any mapping
  * @param ignored the positions in the label that are not annotated; their value is 0
  * @param hosts the values that are not annotated in this case, each with the value that its pixels have instead
+ * @param hiddenSegments the named structures whose class has lost all its pixels to others
  * @param isTurned whether an EXIF orientation was applied to either file
  * @param isWhiteZero whether the label is a WhiteIsZero TIFF
  */
@@ -42,6 +45,7 @@ public record LoadedCase(
         List<Integer> storedValues,
         BitSet ignored,
         Map<Integer, Integer> hosts,
+        List<String> hiddenSegments,
         boolean isTurned,
         boolean isWhiteZero) {
 
@@ -73,7 +77,14 @@ public record LoadedCase(
                             file.label(),
                             Structures.values(file, site.description()),
                             site.description().matchesLabelsByIndex());
-            return mapped(site, file, scan, label, false, false);
+            return mapped(site, file, scan, label, scan.volume().orElseThrow().hiddenSegments(), false, false);
+        }
+        if (PictureFolder.isOne(file.label())) {
+            PictureFolder structures = PictureFolder.of(file.label());
+            structures.files().forEach(label -> requireSameSize(file.image(), label));
+            Scan scan = Scan.read(file.scan(), plane);
+            var merged = structures.merge(Structures.values(file, site.description()), scan.height(), scan.width());
+            return mapped(site, file, scan, merged.label(), merged.hidden(), scan.isTurned(), false);
         }
         if (!isLabelAPicture) {
             throw new DatasetException(
@@ -81,15 +92,22 @@ public record LoadedCase(
                     "Image " + file.image() + " is a picture, but its label " + file.label()
                             + " is a volume. Save the label as PNG or TIFF, or both as volumes.");
         }
-        requireSameSize(file);
+        requireSameSize(file.image(), file.label());
         Scan scan = Scan.read(file.scan(), plane);
         StoredImage stored = ImageDecoder.read(file.label());
         boolean isTurned = scan.isTurned() || !stored.orientation().isUpright();
-        return mapped(site, file, scan, labels.unmapped(stored, file.label()), isTurned, stored.isWhiteZero());
+        return mapped(
+                site, file, scan, labels.unmapped(stored, file.label()), List.of(), isTurned, stored.isWhiteZero());
     }
 
     private static LoadedCase mapped(
-            SiteFolder site, CaseFiles file, Scan scan, RawImage original, boolean isTurned, boolean isWhiteZero) {
+            SiteFolder site,
+            CaseFiles file,
+            Scan scan,
+            RawImage original,
+            List<String> hiddenSegments,
+            boolean isTurned,
+            boolean isWhiteZero) {
         LabelMapping mapping = site.labelMapping();
         RawImage label = mapping.apply(original);
         Map<Integer, Integer> hosts = mapping.hosts();
@@ -105,18 +123,26 @@ public record LoadedCase(
                 .boxed()
                 .toList();
         return new LoadedCase(
-                file, scan, label, stored, mapping.ignored(original, scan.slices()), hosts, isTurned, isWhiteZero);
+                file,
+                scan,
+                label,
+                stored,
+                mapping.ignored(original, scan.slices()),
+                hosts,
+                hiddenSegments,
+                isTurned,
+                isWhiteZero);
     }
 
     /** Compares the sizes in the headers before decoding, because the memory estimate assumes that they match. */
-    private static void requireSameSize(CaseFiles file) {
-        ImageHeader image = ImageDecoder.header(file.image());
-        ImageHeader label = ImageDecoder.header(file.label());
+    private static void requireSameSize(Path imageFile, Path labelFile) {
+        ImageHeader image = ImageDecoder.header(imageFile);
+        ImageHeader label = ImageDecoder.header(labelFile);
         if (image.height() != label.height() || image.width() != label.width()) {
             throw new DatasetException(
                     ErrorCode.SIZE_MISMATCH,
-                    "Image " + file.image() + " is " + image.width() + " x " + image.height() + " pixels"
-                            + turned(image.orientation()) + ", but its label " + file.label() + " is " + label.width()
+                    "Image " + imageFile + " is " + image.width() + " x " + image.height() + " pixels"
+                            + turned(image.orientation()) + ", but its label " + labelFile + " is " + label.width()
                             + " x " + label.height() + turned(label.orientation()) + ". Export both at the same size.");
         }
     }

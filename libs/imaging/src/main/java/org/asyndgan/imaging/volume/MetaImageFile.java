@@ -6,6 +6,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import org.asyndgan.imaging.volume.TextHeader.Encoding;
+import org.asyndgan.imaging.volume.VolumeFiles.Segment;
 
 /** Reads MetaImage files. As in ITK, the default position is the origin, with the identity as direction. */
 final class MetaImageFile implements VolumeFormat {
@@ -26,6 +27,11 @@ final class MetaImageFile implements VolumeFormat {
     public Optional<String> dataFile(Path file) throws IOException {
         return Optional.of(new TextHeader(file, LAST_LINE).required("ElementDataFile"))
                 .filter(name -> !name.equalsIgnoreCase("LOCAL"));
+    }
+
+    @Override
+    public List<Segment> segments(Path file) throws IOException {
+        return baseName(file).isPresent() ? SlicerSegments.in(new TextHeader(file, LAST_LINE), file) : List.of();
     }
 
     @Override

@@ -2,8 +2,6 @@ package org.asyndgan.imaging.volume;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.text.Normalizer;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -36,24 +34,9 @@ final class NrrdFile implements VolumeFormat {
         return new TextHeader(file, LAST_LINE).text("data file");
     }
 
-    /** Returns the named segments of a 3D Slicer segmentation, and none for other files. */
     @Override
     public List<Segment> segments(Path file) throws IOException {
-        List<Segment> segments = new ArrayList<>();
-        if (VolumeFormat.without("\\.seg\\.(nrrd|nhdr)", file).isPresent()) {
-            TextHeader header = new TextHeader(file, LAST_LINE);
-            for (int n = 0;
-                    header.text("Segment" + n + "_Name", "Segment" + n + "_ID").isPresent();
-                    n++) {
-                String key = "Segment" + n;
-                String name = header.text(key + "_Name", key + "_ID").orElseThrow();
-                // Before Slicer 4.11, each segment had a binary layer and neither of these fields.
-                int value = header.integer(key + "_LabelValue", Segment.ANY);
-                int layer = header.integer(key + "_Layer", value == Segment.ANY ? n : 0);
-                segments.add(new Segment(Normalizer.normalize(name, Normalizer.Form.NFC), file, layer, value));
-            }
-        }
-        return segments;
+        return baseName(file).isPresent() ? SlicerSegments.in(new TextHeader(file, LAST_LINE), file) : List.of();
     }
 
     @Override

@@ -58,8 +58,16 @@ final class SegmentFolder {
                     .ifPresent(name -> segments.addAll(described(file, name.replaceFirst("(?i)meta$", ""), byFile)));
         }
         Set<Path> described = segments.stream().map(Segment::file).collect(Collectors.toSet());
-        byFile.stream().filter(segment -> !described.contains(segment.file())).forEach(segments::add);
+        byFile.stream()
+                .filter(segment -> !described.contains(segment.file()))
+                .forEach(segment -> segments.addAll(namedInHeader(segment)));
         return List.copyOf(segments);
+    }
+
+    /** The file's name counts only if its header names no structure. */
+    private static List<Segment> namedInHeader(Segment byFile) {
+        List<Segment> named = VolumeFiles.segments(byFile.file());
+        return named.stream().allMatch(SlicerSegments::isUnnamed) ? List.of(byFile) : named;
     }
 
     /** dcmqi numbers its files, and lists the segments of each in that order. */
