@@ -13,8 +13,8 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Supplier;
 import java.util.zip.Inflater;
 import java.util.zip.InflaterInputStream;
 import java.util.zip.ZipException;
@@ -42,6 +42,7 @@ public final class DicomFile extends DataSet {
     private static final int FIRST_READ_BYTES = 1 << 13;
 
     private static final int READ_GROWTH = 16;
+    private static final int MAX_FILE_BYTES = Integer.MAX_VALUE - 8;
 
     private final TransferSyntax syntax;
     private final Optional<PixelData> pixels;
@@ -94,14 +95,20 @@ public final class DicomFile extends DataSet {
     public static DicomFile read(Path path) {
         try {
             long size = Files.size(path);
-            SizeLimits.requireDicomBytes(path, "its size", size);
-            for (long length = FIRST_READ_BYTES; ; length *= READ_GROWTH) {
+            if (size > MAX_FILE_BYTES) {
+                throw refused(
+                        path, "it is above the limit of 2 GiB for one DICOM file. Export one slice per file", null);
+            }
+            for (long length = FIRST_READ_BYTES;
+                    ;
+                    length = Math.min(length * READ_GROWTH, SizeLimits.MAX_DICOM_BYTES)) {
                 try {
                     return parse(path, read(path, 0, (int) Math.min(length, size)), (int) size);
                 } catch (BufferUnderflowException | IndexOutOfBoundsException e) {
                     if (length >= size) {
                         throw damaged(path, e);
                     }
+                    SizeLimits.requireDicomBytes(path, "its header", length + 1);
                 }
             }
         } catch (ZipException e) {
@@ -150,11 +157,13 @@ public final class DicomFile extends DataSet {
         String uid = Optional.ofNullable(meta.get(Tag.TRANSFER_SYNTAX))
                 .map(value -> text(value, StandardCharsets.US_ASCII))
                 .orElse("");
-        return TransferSyntax.of(uid).orElseThrow(() -> refused(path, TransferSyntax.refusal(uid), null));
+        return TransferSyntax.of(uid).orElseThrow(() -> refused(path, TransferSyntax.refusal(uid, path), null));
     }
 
     private static DicomFile body(Path path, ByteBuffer bytes, int size, TransferSyntax syntax, Map<Tag, Value> found) {
-        var reader = new ElementReader(path, bytes, syntax != TransferSyntax.IMPLICIT);
+        // Some writers that compress an implicit file leave its header as it is.
+        var reader = new ElementReader(
+                path, bytes, syntax != TransferSyntax.IMPLICIT && bytes.position() < size && isExplicit(bytes));
         while (bytes.position() < size) {
             Head head = reader.head();
             if (head.code() == Tag.PIXELS.code()) {
@@ -164,10 +173,9 @@ public final class DicomFile extends DataSet {
                 if (length < 0 || length > size - from) {
                     throw damaged(path, null);
                 }
-                Supplier<ByteBuffer> content = length <= bytes.remaining()
-                        ? () -> bytes.slice(from, length)
-                        : () -> SizeLimits.withinHeap(path, () -> read(path, from, length));
-                return new DicomFile(path, found, syntax, Optional.of(new PixelData(content, isEncapsulated)));
+                var pixels = new PixelData(
+                        bytes, from, length, isEncapsulated, head.type().equals("OW"));
+                return new DicomFile(path, found, syntax, Optional.of(pixels));
             }
             reader.readValue(head, found);
         }
@@ -202,17 +210,48 @@ public final class DicomFile extends DataSet {
         return pixels.filter(PixelData::isEncapsulated).isPresent();
     }
 
-    /** Reads the stored pixels of all frames, in the file's byte order; none if it has no pixels. */
-    public ByteBuffer pixels() {
-        return pixels.map(data -> data.content().get())
-                .orElse(ByteBuffer.allocate(0))
-                .order(syntax.order());
+    /** The length of the pixel data of all frames, as it is stored; 0 if there is none. */
+    public int pixelBytes() {
+        return pixels.map(PixelData::length).orElse(0);
+    }
+
+    /** Reads a part of the pixel data, with its words in little-endian order. */
+    public ByteBuffer pixels(int from, int length) {
+        Objects.checkFromIndexSize(from, length, pixelBytes());
+        if (length == 0) {
+            return ByteBuffer.allocate(0);
+        }
+        PixelData data = pixels.orElseThrow();
+        // The bytes of a word are swapped even if it holds several pixels (PS3.5, annex D).
+        boolean isSwapped =
+                syntax == TransferSyntax.BIG_ENDIAN && (data.isWords() || number(Tag.BITS_ALLOCATED, 0) > 8);
+        if (!isSwapped) {
+            return stored(data, from, length);
+        }
+        int skipped = from % 2;
+        int even = (skipped + length + 1) / 2 * 2;
+        if (from - skipped + even > data.length()) {
+            throw damaged(path(), null);
+        }
+        ByteBuffer swapped = ByteBuffer.allocate(even).order(ByteOrder.LITTLE_ENDIAN);
+        swapped.asShortBuffer()
+                .put(stored(data, from - skipped, even)
+                        .order(ByteOrder.BIG_ENDIAN)
+                        .asShortBuffer());
+        return swapped.slice(skipped, length).order(ByteOrder.LITTLE_ENDIAN);
+    }
+
+    private ByteBuffer stored(PixelData data, int from, int length) {
+        int at = data.from() + from;
+        return at + length <= data.start().limit()
+                ? data.start().slice(at, length).order(ByteOrder.LITTLE_ENDIAN)
+                : SizeLimits.withinHeap(path(), () -> read(path(), at, length));
     }
 
     /** Reads {@linkplain #isEncapsulated encapsulated} pixels: the basic offset table, and then the fragments. */
     public List<ByteBuffer> fragments() {
         try {
-            return new ElementReader(path(), pixels(), /* isExplicit= */ false)
+            return new ElementReader(path(), pixels(0, pixelBytes()), /* isExplicit= */ false)
                     .items().stream().map(Value::bytes).toList();
         } catch (BufferUnderflowException e) {
             throw damaged(path(), e);
@@ -227,5 +266,6 @@ public final class DicomFile extends DataSet {
         return refused(path, "it cannot be read (" + FileErrors.reason(cause) + ")", cause);
     }
 
-    private record PixelData(Supplier<ByteBuffer> content, boolean isEncapsulated) {}
+    /** @param start what was read with the header; all of a small or deflated file */
+    private record PixelData(ByteBuffer start, int from, int length, boolean isEncapsulated, boolean isWords) {}
 }

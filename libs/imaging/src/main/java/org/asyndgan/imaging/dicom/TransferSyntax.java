@@ -1,6 +1,7 @@
 package org.asyndgan.imaging.dicom;
 
 import java.nio.ByteOrder;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Optional;
 
@@ -9,10 +10,11 @@ public enum TransferSyntax {
     IMPLICIT("1.2.840.10008.1.2", "implicit VR little endian", Reading.RAW),
     EXPLICIT("1.2.840.10008.1.2.1", "explicit VR little endian", Reading.RAW),
     DEFLATED("1.2.840.10008.1.2.1.99", "deflated explicit VR little endian", Reading.RAW),
-    BIG_ENDIAN("1.2.840.10008.1.2.2", "explicit VR big endian", Reading.GDCM),
+    BIG_ENDIAN("1.2.840.10008.1.2.2", "explicit VR big endian", Reading.RAW),
+    DEFLATED_FRAMES("1.2.840.10008.1.2.8.1", "deflated frames", Reading.DEFLATE),
     RLE("1.2.840.10008.1.2.5", "RLE", Reading.RUN_LENGTHS),
-    JPEG_BASELINE("1.2.840.10008.1.2.4.50", "JPEG baseline, lossy", Reading.GDCM),
-    JPEG_EXTENDED("1.2.840.10008.1.2.4.51", "JPEG extended, lossy", Reading.GDCM),
+    JPEG_BASELINE("1.2.840.10008.1.2.4.50", "JPEG baseline, lossy", Reading.JPEG),
+    JPEG_EXTENDED("1.2.840.10008.1.2.4.51", "JPEG extended, lossy", Reading.JPEG),
     JPEG_LOSSLESS("1.2.840.10008.1.2.4.57", "JPEG lossless", Reading.JPEG),
     JPEG_LOSSLESS_FIRST_ORDER("1.2.840.10008.1.2.4.70", "JPEG lossless", Reading.JPEG),
     JPEG_LS("1.2.840.10008.1.2.4.80", "JPEG-LS lossless", Reading.GDCM),
@@ -39,7 +41,7 @@ public enum TransferSyntax {
         return Arrays.stream(values()).filter(syntax -> syntax.uid.equals(uid)).findFirst();
     }
 
-    /** The byte order of the elements and of raw pixels. */
+    /** The byte order of the elements. */
     public ByteOrder order() {
         return this == BIG_ENDIAN ? ByteOrder.BIG_ENDIAN : ByteOrder.LITTLE_ENDIAN;
     }
@@ -52,36 +54,26 @@ public enum TransferSyntax {
         return reading;
     }
 
-    /** Returns the error message and remedy for an unsupported syntax, without a full stop. */
-    public static String refusal(String uid) {
+    /** Says why a file with an unsupported syntax is refused, and what to do, without a full stop. */
+    public static String refusal(String uid, Path file) {
         Optional<TransferSyntax> known = of(uid);
         if (known.isEmpty()) {
             return uid.startsWith(VIDEO)
                     ? "it is a video (transfer syntax " + uid + "). Export single images"
                     : "its transfer syntax is " + (uid.isEmpty() ? "not given" : uid + ", which is not supported")
-                            + ". Convert the series to uncompressed little endian with " + Reading.GDCM.tool;
+                            + ". Export it again without compression";
         }
-        String what = known.get() == BIG_ENDIAN ? "it is encoded as " : "it is compressed as ";
-        return what + known.get().title + " (transfer syntax " + uid
-                + "). Convert the series to uncompressed little endian with " + known.get().reading.tool;
+        return "it is compressed as " + known.get().title + " (transfer syntax " + uid + "). "
+                + (known.get().reading == Reading.PYDICOM ? Conversions.byPydicom(file) : Conversions.byGdcm(file));
     }
 
     /** How pixel data is decoded: by a built-in decoder, or by an external tool that is recommended to the user. */
     public enum Reading {
-        RAW(""),
-        RUN_LENGTHS(""),
-        JPEG(""),
-        GDCM("gdcmconv --raw IN OUT"),
-        PYDICOM("Dataset.decompress() of pydicom 3 with pylibjpeg-openjpeg");
-
-        private final String tool;
-
-        Reading(String tool) {
-            this.tool = tool;
-        }
-
-        public boolean isOurs() {
-            return tool.isEmpty();
-        }
+        RAW,
+        RUN_LENGTHS,
+        DEFLATE,
+        JPEG,
+        GDCM,
+        PYDICOM
     }
 }

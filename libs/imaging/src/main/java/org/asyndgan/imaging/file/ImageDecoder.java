@@ -29,12 +29,12 @@ import org.asyndgan.base.CodedException;
 import org.asyndgan.base.FileErrors;
 import org.asyndgan.imaging.image.Dihedral;
 import org.asyndgan.imaging.image.RawImage;
+import org.asyndgan.imaging.volume.DicomPicture;
 import org.asyndgan.imaging.volume.FileFormats;
-import org.asyndgan.imaging.volume.Radiograph;
 import org.asyndgan.imaging.volume.SizeLimits;
 
 /**
- * Decodes the pictures of the {@link FileFormats}, and DICOM {@linkplain Radiograph radiographs}.
+ * Decodes the pictures of the {@link FileFormats}, and {@linkplain DicomPicture those in DICOM}.
  *
  * <p>Decoder warnings, such as those for a truncated file, are treated as errors.
  */
@@ -57,25 +57,28 @@ public final class ImageDecoder {
     /** Decodes a file; fails with ADG-206 if it is damaged, unsupported or too large, and ADG-636 without enough heap. */
     public static StoredImage read(Path file) {
         return SizeLimits.withinHeap(
-                file, () -> Radiograph.isOne(file) ? radiograph(file) : open(file, ImageDecoder::decode));
+                file, () -> DicomPicture.isOne(file) ? dicom(file) : open(file, ImageDecoder::decode));
     }
 
     /** Reads only the header; fails with ADG-206 if the file is not a valid image. */
     public static ImageHeader header(Path file) {
-        if (Radiograph.isOne(file)) {
-            Radiograph.Size size = Radiograph.size(file);
-            long bytes = (long) Float.BYTES * size.height() * size.width();
-            return new ImageHeader(size.height(), size.width(), 1, bytes, Optional.empty(), NO_TAGS.orientation());
+        if (DicomPicture.isOne(file)) {
+            DicomPicture picture = DicomPicture.of(file);
+            int colours = picture.isGrey() ? 1 : 3;
+            long bytes = (long) Float.BYTES * colours * picture.height() * picture.width();
+            return new ImageHeader(
+                    picture.height(), picture.width(), colours, bytes, Optional.empty(), NO_TAGS.orientation());
         }
         return open(file, ImageDecoder::describe);
     }
 
-    private static StoredImage radiograph(Path entry) {
-        RawImage image = Radiograph.read(entry);
-        WritableRaster raster =
-                Raster.createBandedRaster(DataBuffer.TYPE_USHORT, image.width(), image.height(), 1, null);
-        for (int p = 0; p < image.size(); p++) {
-            raster.getDataBuffer().setElem(p, image.at(p));
+    private static StoredImage dicom(Path entry) {
+        RawImage image = DicomPicture.of(entry).decode();
+        int pixels = image.height() * image.width();
+        WritableRaster raster = Raster.createBandedRaster(
+                DataBuffer.TYPE_USHORT, image.width(), image.height(), image.channels(), null);
+        for (int i = 0; i < image.size(); i++) {
+            raster.getDataBuffer().setElem(i / pixels, i % pixels, image.at(i));
         }
         return new StoredImage(raster, image.bits(), NO_TAGS, Optional.empty());
     }

@@ -16,12 +16,13 @@ import java.util.stream.Stream;
 import org.asyndgan.base.ChannelLimit;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
+import org.asyndgan.imaging.dicom.DicomFile;
 import org.asyndgan.imaging.scan.Scan;
 import org.asyndgan.imaging.scan.ScanFiles;
+import org.asyndgan.imaging.volume.DicomPicture;
 import org.asyndgan.imaging.volume.DicomScan;
 import org.asyndgan.imaging.volume.Listing;
 import org.asyndgan.imaging.volume.Plane;
-import org.asyndgan.imaging.volume.Radiograph;
 import org.asyndgan.imaging.volume.VolumeFiles;
 
 /**
@@ -96,7 +97,7 @@ public final class ScanTree {
                 || !ancestors.add(folder.toRealPath())) {
             return List.of();
         }
-        boolean isSeries = ScanFiles.baseName(folder).isPresent() && !Radiograph.isOne(folder);
+        boolean isSeries = ScanFiles.baseName(folder).isPresent() && !DicomPicture.isOne(folder);
         List<Path> entries = new ArrayList<>(isSeries ? List.of(folder) : List.of());
         for (Path entry : Listing.all(folder)) {
             if (Listing.isHidden(entry)) {
@@ -109,9 +110,7 @@ public final class ScanTree {
                     failures.add(e.getMessage());
                 }
             } else if (!isSeries
-                    || (!holdsDicomNames(entry)
-                            && !Radiograph.isOne(entry)
-                            && ScanFiles.baseName(entry).isPresent())) {
+                    || (!holdsDicomNames(entry) && ScanFiles.baseName(entry).isPresent() && !DicomFile.isOne(entry))) {
                 entries.add(entry);
             }
         }
@@ -191,7 +190,7 @@ public final class ScanTree {
         return cases;
     }
 
-    /** The files of a case, and its scan among them if they are a DICOM folder with several. */
+    /** The files of a case, and its scan among them if they are a DICOM folder or file with several. */
     public record Case(ScanFiles files, Optional<DicomScan> part) {
 
         private static List<Case> in(ScanFiles files) {
@@ -204,7 +203,7 @@ public final class ScanTree {
 
         private static Case of(ScanFiles folder, DicomScan scan) {
             Path first = scan.files().getFirst();
-            if (Radiograph.isOne(first)) {
+            if (scan.files().size() == 1 && DicomPicture.isOne(first)) {
                 String name = ScanFiles.baseName(first).orElse(scan.name());
                 return new Case(
                         new ScanFiles(name, new TreeMap<>(Map.of(0, first)), folder.channelNames()), Optional.empty());
@@ -216,7 +215,7 @@ public final class ScanTree {
 
         private static List<DicomScan> scansIn(ScanFiles files) {
             try {
-                return files.files().size() == 1 && Files.isDirectory(files.first())
+                return files.files().size() == 1 && (files.isVolume() || Files.isDirectory(files.first()))
                         ? DicomScan.in(files.first())
                         : List.of();
             } catch (CodedException _) {

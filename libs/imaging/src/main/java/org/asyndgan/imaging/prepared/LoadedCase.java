@@ -62,14 +62,14 @@ public record LoadedCase(
     private static LoadedCase decode(SiteFolder site, CaseFiles file, LabelReader labels, Plane plane) {
         boolean isLabelAPicture = FileFormats.hasPictureExtension(file.label());
         if (file.scan().isVolume()) {
-            // A damaged radiograph passes for a volume, so its own error comes first.
+            // A damaged DICOM picture passes for a volume, so its own error comes first.
             Scan scan = Scan.read(file.scan(), plane);
             if (isLabelAPicture) {
                 throw new DatasetException(
                         ErrorCode.SIZE_MISMATCH,
                         "Image " + file.image() + " is a volume, but its label " + file.label()
-                                + " is a picture. Save both in the same format. A DICOM file is a picture only if"
-                                + " its modality is that of a radiograph, such as CR, DX or MG.");
+                                + " is a picture. Save both in the same format. A DICOM file is a picture if it is a"
+                                + " radiograph, or a frame without a position that is not CT, MR or PET.");
             }
             RawImage label = scan.volume()
                     .orElseThrow()
@@ -87,6 +87,8 @@ public record LoadedCase(
             return mapped(site, file, scan, merged.label(), merged.hidden(), scan.isTurned(), false);
         }
         if (!isLabelAPicture) {
+            // A clip passes for a picture, so its own error comes first.
+            ImageDecoder.header(file.image());
             throw new DatasetException(
                     ErrorCode.SIZE_MISMATCH,
                     "Image " + file.image() + " is a picture, but its label " + file.label()

@@ -15,9 +15,9 @@ import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.PrivateNames;
 import org.asyndgan.imaging.names.Names;
 import org.asyndgan.imaging.problem.DatasetException;
+import org.asyndgan.imaging.volume.DicomPicture;
 import org.asyndgan.imaging.volume.FileFormats;
 import org.asyndgan.imaging.volume.Listing;
-import org.asyndgan.imaging.volume.Radiograph;
 import org.asyndgan.imaging.volume.VolumeFiles;
 
 /**
@@ -44,7 +44,7 @@ public record ScanFiles(
     }
 
     private static boolean isPicture(Path entry) {
-        return FileFormats.hasPictureExtension(entry) || Radiograph.isOne(entry);
+        return FileFormats.hasPictureExtension(entry) || DicomPicture.isOne(entry);
     }
 
     /** The name of a picture or volume without its extension; empty for anything else. */

@@ -2,16 +2,22 @@ package org.asyndgan.imaging.volume;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
+import org.asyndgan.imaging.dicom.Conversions;
 import org.asyndgan.imaging.dicom.DicomFile;
 import org.asyndgan.imaging.dicom.Tag;
+import org.asyndgan.imaging.volume.DicomScan.Source;
 import org.asyndgan.imaging.volume.DicomSlice.Place;
 import org.asyndgan.imaging.volume.VolumeFormat.Use;
 
@@ -28,7 +34,10 @@ final class DicomSeries {
     /** Slice gaps that exceed the smallest by more than this fraction are reported. */
     private static final double UNEVEN = 0.1;
 
-    /** A folder with one series, a single slice in a .dcm file, or a radiograph, which an export may have left without an extension. */
+    private static final Pattern EXTENSION = Pattern.compile("(?i).*\\.(dcm|ima)");
+    private static final Pattern NUMBERS = Pattern.compile("[\\p{XDigit}-]{8,}|\\d+");
+
+    /** A folder with one series, a single slice in a .dcm file, or a picture or multi-frame file, which an export may have left without an extension. */
     static final VolumeFormat FORMAT = new VolumeFormat() {
         @Override
         public String name() {
@@ -39,7 +48,7 @@ final class DicomSeries {
         public Optional<String> baseName(Path entry) {
             Optional<String> name =
                     Files.isDirectory(entry) ? Optional.of(Listing.name(entry)) : VolumeFormat.without("\\.dcm", entry);
-            if (name.isEmpty() && Radiograph.isOne(entry)) {
+            if (name.isEmpty() && (DicomPicture.isOne(entry) || isMultiFrame(entry))) {
                 return Optional.of(Listing.name(entry));
             }
             return name.filter(_ -> DicomScan.filesOf(entry).findAny().isPresent());
@@ -85,7 +94,17 @@ final class DicomSeries {
         }
     }
 
-    private static DicomScan onlyScan(Path entry) {
+    private static boolean isMultiFrame(Path file) {
+        try {
+            return DicomScan.filesOf(file)
+                    .map(DicomFile::read)
+                    .anyMatch(one -> DicomScan.isImage(one) && one.has(Tag.FRAME_GROUPS));
+        } catch (CodedException _) {
+            return false;
+        }
+    }
+
+    static DicomScan onlyScan(Path entry) {
         List<DicomScan> scans = DicomScan.in(entry);
         if (scans.isEmpty()) {
             throw refused(entry, whyNoScan(entry));
@@ -95,8 +114,9 @@ final class DicomSeries {
                     entry,
                     "it holds " + scans.size() + " scans ("
                             + Listing.some(scans.stream().map(DicomScan::name).toList())
-                            + "), and only you know which one is labelled. dcm2niix -z y -f %f-%s -o OUT IN writes one file for each;"
-                            + " replace the folder by the labelled one as CASE.nii.gz, or by several channels as CASE_0000.nii.gz and so on");
+                            + "), and only you know which one is labelled. " + Conversions.toNifti(entry)
+                            + " writes one file for each;"
+                            + " replace the DICOM by the labelled one as CASE.nii.gz, or by several channels as CASE_0000.nii.gz and so on");
         }
         return scans.get(0);
     }
@@ -121,34 +141,54 @@ final class DicomSeries {
      * @throws CodedException ADG-206 if a file is invalid, or the files do not form a volume
      */
     static Volume read(DicomScan scan, Use use) {
-        DicomSeries series = new DicomSeries(
-                scan.entry(),
-                scan.files().stream()
-                        .map(file -> slice(scan, DicomFile.read(file), use))
-                        .toList());
+        return of(scan).volume(use);
+    }
+
+    /** Reads only the headers of a scan; fails with ADG-206 if they do not form a volume. */
+    static DicomSeries of(DicomScan scan) {
+        List<DicomSlice> slices = new ArrayList<>();
+        for (Source source : scan.parts()) {
+            if (!slices.isEmpty() && slices.getLast().source().file().equals(source.file())) {
+                slices.add(DicomSlice.of(
+                        source, slices.getLast().file(), slices.getLast().groups()));
+                continue;
+            }
+            DicomFile file = DicomFile.read(source.file());
+            SizeLimits.voxels(
+                    scan.entry(),
+                    file.number(Tag.COLUMNS, 0),
+                    file.number(Tag.ROWS, 0),
+                    scan.parts().size());
+            if (!file.has(Tag.ROWS) || (source.frame() == 0 && DicomFrames.count(file) > 1)) {
+                DicomContent.frames(file);
+                throw DicomContent.clip(file);
+            }
+            slices.add(DicomSlice.of(source, file, new FunctionalGroups(file)));
+        }
+        var series = new DicomSeries(scan.entry(), slices);
         series.requireNoDamagedSlice();
         series.requireUniformSlices();
         series.requireDistinctPositions();
-        return series.volume();
+        return series;
     }
 
-    /** All slices have one size, so the first tells whether the series is above the limit. */
-    private static DicomSlice slice(DicomScan scan, DicomFile file, Use use) {
-        SizeLimits.voxels(
-                scan.entry(),
-                file.number(Tag.COLUMNS, 0),
-                file.number(Tag.ROWS, 0),
-                scan.files().size());
-        return DicomSlice.of(file, use);
+    /** In the order of the volume's slices. */
+    List<DicomSlice> slices() {
+        return slices;
     }
 
     /** A lost slice at either end leaves no gap in the positions, so only its name reveals it. */
     private void requireNoDamagedSlice() {
-        Set<String> patterns =
-                slices.stream().map(slice -> namePattern(slice.file())).collect(Collectors.toSet());
+        Set<String> patterns = slices.stream()
+                .map(slice -> namePattern(Listing.name(slice.source().file())))
+                .collect(Collectors.toSet());
+        Set<Path> own = slices.stream().map(slice -> slice.source().file()).collect(Collectors.toSet());
         for (Path file : Files.isDirectory(folder) ? Listing.of(folder) : List.<Path>of()) {
             String name = Listing.name(file);
-            if (patterns.contains(namePattern(name)) && Files.isRegularFile(file) && !DicomFile.isOne(file)) {
+            if (!own.contains(file)
+                    && patterns.contains(namePattern(name))
+                    && Files.isRegularFile(file)
+                    && !DicomFile.isOne(file)) {
                 throw refused(folder, name + " is named like its slices, but is empty or damaged. Export it again");
             }
         }
@@ -156,7 +196,9 @@ final class DicomSeries {
 
     /** What the files of one series have in common: a DICOM extension, or else the name without its decimal or hexadecimal numbers. */
     private static String namePattern(String name) {
-        return name.matches("(?i).*\\.(dcm|ima)") ? ".dcm" : name.replaceAll("[\\p{XDigit}-]{8,}|\\d+", "0");
+        return EXTENSION.matcher(name).matches()
+                ? ".dcm"
+                : NUMBERS.matcher(name).replaceAll("0");
     }
 
     private void requireUniformSlices() {
@@ -169,7 +211,7 @@ final class DicomSeries {
             if (!isLike) {
                 throw refused(
                         folder,
-                        "its slices " + first.file() + " and " + other.file()
+                        "its slices " + first.name() + " and " + other.name()
                                 + " differ in size, spacing, orientation or photometric interpretation. Keep only the"
                                 + " files of one volume");
             }
@@ -193,7 +235,7 @@ final class DicomSeries {
             if (Double.isNaN(height(other)) || height(other) - height(one) < SAME_PLACE_MM) {
                 throw refused(
                         folder,
-                        "its slices " + one.file() + " and " + other.file()
+                        "its slices " + one.name() + " and " + other.name()
                                 + (isPlaced
                                         ? " have the same position"
                                         : " have neither positions nor distinct instance numbers")
@@ -206,19 +248,52 @@ final class DicomSeries {
         return isPlaced ? slice.place().orElseThrow().height() : slice.number().orElse(Double.NaN);
     }
 
-    private Volume volume() {
-        DicomSlice first = slices.get(0);
-        int area = first.width() * first.height();
-        float[] voxels = new float[area * slices.size()];
-        double rounding = 0;
+    /** Checks all files before it allocates the voxels, and then decodes one file after the other, each frame into its place. */
+    private Volume volume(Use use) {
+        Map<DicomFile, List<Integer>> slicesByFile = new LinkedHashMap<>();
         for (int k = 0; k < slices.size(); k++) {
-            System.arraycopy(slices.get(k).values(), 0, voxels, k * area, area);
-            rounding = Math.max(rounding, slices.get(k).rounding());
+            slicesByFile
+                    .computeIfAbsent(slices.get(k).file(), _ -> new ArrayList<>())
+                    .add(k);
+        }
+        slicesByFile.keySet().forEach(file -> requireGrey(file, use));
+        DicomSlice first = slices.getFirst();
+        int[] stored = new int[first.width() * first.height()];
+        float[] voxels = new float[stored.length * slices.size()];
+        double rounding = 0;
+        for (Map.Entry<DicomFile, List<Integer>> file : slicesByFile.entrySet()) {
+            var frames = new DicomFrames(file.getKey());
+            for (int k : file.getValue()) {
+                DicomSlice slice = slices.get(k);
+                var rescaling = Rescaling.of(
+                        slice.file(), slice.groups(), slice.source().index(), use);
+                frames.read(slice.source().index(), stored);
+                rescaling.apply(stored, voxels, k * stored.length);
+                rounding = Math.max(rounding, rescaling.rounding());
+            }
         }
         return new Volume(geometry(), isPlaced, 2, first.isInverted(), rounding, voxels, remarks());
     }
 
-    private Geometry geometry() {
+    private static void requireGrey(DicomFile file, Use use) {
+        DicomFrames frames = DicomContent.frames(file);
+        if (frames.samples() != 1 || !Set.of("MONOCHROME1", "MONOCHROME2").contains(frames.photometric())) {
+            throw file.refused(
+                    "its pixels are " + frames.photometric() + ", but the slices of a volume must be MONOCHROME1 or"
+                            + " MONOCHROME2. " + Conversions.toPngFrames(file.path()));
+        }
+        if (use == Use.LABEL && frames.photometric().equals("MONOCHROME1")) {
+            throw file.refused("it shows 0 as white (MONOCHROME1), so the background value is"
+                    + " ambiguous. Save labels as MONOCHROME2, or as NIfTI");
+        }
+    }
+
+    /** Whether all slices have a position and an orientation. */
+    boolean isPlaced() {
+        return isPlaced;
+    }
+
+    Geometry geometry() {
         DicomSlice first = slices.get(0);
         double[] spacing = first.spacing().length == 2 ? first.spacing() : new double[] {1, 1};
         Place place = isPlaced
@@ -251,8 +326,8 @@ final class DicomSeries {
                 ? List.of(String.format(
                         Locale.ROOT,
                         "Slices %s and %s of %s are %.2f %s apart, others %.2f: a slice may be missing",
-                        slices.get(widest - 1).file(),
-                        slices.get(widest).file(),
+                        slices.get(widest - 1).name(),
+                        slices.get(widest).name(),
                         folder,
                         gap,
                         isPlaced ? "mm" : "numbers",

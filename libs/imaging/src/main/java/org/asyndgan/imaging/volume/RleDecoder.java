@@ -10,34 +10,33 @@ final class RleDecoder {
     private static final int NOTHING = -128;
 
     /** The maximum compression ratio: two bytes encode a run of at most 128 bytes. */
-    private static final long BEST_RATIO = 64;
+    static final int MAX_RATIO = 64;
 
     private RleDecoder() {}
 
     /**
-     * Decodes one frame, including its header, to little-endian pixels.
+     * Decodes one frame, including its header, to interleaved little-endian samples.
      *
-     * @param bytes bytes per pixel: 1, 2 or 4
+     * @param bytes bytes per sample: 1, 2 or 4
      * @throws IllegalArgumentException if the segments do not match the pixel count or depth
      * @throws java.nio.BufferUnderflowException if the frame is truncated
      * @throws IndexOutOfBoundsException if the frame is truncated
      */
-    static ByteBuffer decode(ByteBuffer frame, int pixels, int bytes) {
+    static ByteBuffer decode(ByteBuffer frame, int pixels, int samples, int bytes) {
         ByteBuffer in = frame.duplicate().order(ByteOrder.LITTLE_ENDIAN);
-        if (in.getInt(0) != bytes) {
+        int segments = samples * bytes;
+        if (in.getInt(0) != segments) {
             throw new IllegalArgumentException(
-                    "it has " + in.getInt(0) + " segments for pixels of " + bytes + " bytes");
+                    "it has " + in.getInt(0) + " segments for pixels of " + segments + " bytes");
         }
-        if ((long) pixels * bytes > BEST_RATIO * in.remaining()) {
-            throw new IllegalArgumentException(in.remaining() + " bytes cannot hold " + pixels + " pixels");
-        }
-        byte[] decoded = new byte[pixels * bytes];
-        for (int segment = 0; segment < bytes; segment++) {
+        byte[] decoded = new byte[pixels * segments];
+        for (int segment = 0; segment < segments; segment++) {
             int from = in.getInt(4 + 4 * segment);
+            int to = segment + 1 < segments ? in.getInt(8 + 4 * segment) : in.limit();
             if (from < HEADER) {
                 throw new IllegalArgumentException("a segment begins inside the header");
             }
-            decode(in.position(from), decoded, bytes - 1 - segment, bytes);
+            decode(in.slice(from, to - from), decoded, segment / bytes * bytes + bytes - 1 - segment % bytes, segments);
         }
         return ByteBuffer.wrap(decoded).order(ByteOrder.LITTLE_ENDIAN);
     }

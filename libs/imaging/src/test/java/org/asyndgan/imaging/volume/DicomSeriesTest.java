@@ -193,15 +193,6 @@ class DicomSeriesTest {
         }
 
         @Test
-        void noMorePixelsThanAnRleFrameCanHold() {
-            ByteBuffer frame = ByteBuffer.allocate(80).put(0, (byte) 2);
-
-            assertThatThrownBy(() -> RleDecoder.decode(frame, 40_000 * 40_000, 2))
-                    .isInstanceOf(IllegalArgumentException.class)
-                    .hasMessage("80 bytes cannot hold 1600000000 pixels");
-        }
-
-        @Test
         void runLengthEncodedPixels() throws IOException {
             // High bytes: four times 0, then twice ff; low bytes 1, 2, 3, 4, fe, ff
             byte[] high = {-3, 0, -1, -1};
@@ -406,7 +397,6 @@ class DicomSeriesTest {
         @CsvSource(
                 delimiter = '|',
                 value = {
-                    "1.2.840.10008.1.2.4.50  | it is compressed as JPEG baseline, lossy",
                     "1.2.840.10008.1.2.4.80  | it is compressed as JPEG-LS lossless",
                     "1.2.840.10008.1.2.4.91  | it is compressed as JPEG 2000"
                 })
@@ -414,8 +404,11 @@ class DicomSeriesTest {
             Path file = image(1, 10).transferSyntax(syntax).write(images("a"));
             label(1, 1).write(labels("a"));
 
-            refuses("DICOM file " + file + " cannot be used: " + why + " (transfer syntax " + syntax + "). Convert"
-                    + " the series to uncompressed little endian with gdcmconv --raw IN OUT. (ADG-206)");
+            refuses(
+                    "DICOM file " + file + " cannot be used: " + why + " (transfer syntax " + syntax
+                            + "). Keep a copy of your data, and decompress the folder in place with `find -L '"
+                            + file.getParent()
+                            + "' -type f -exec gdcmconv --raw {} {} \\;` (needs GDCM, the package libgdcm-tools). A folder further up converts all cases at once. (ADG-206)");
         }
 
         @Test
@@ -438,7 +431,8 @@ class DicomSeriesTest {
 
             refuses("DICOM folder " + folder.resolve("images/p1")
                     + " cannot be used: it holds 2 scans (a, b), and only you know which one is labelled."
-                    + " dcm2niix -z y -f %f-%s -o OUT IN writes one file for each; replace the folder by the labelled one as CASE.nii.gz,"
+                    + " `dcm2niix -z y -f %f-%s -o '" + folder.resolve("images") + "' '" + folder.resolve("images/p1")
+                    + "'` writes one file for each; replace the DICOM by the labelled one as CASE.nii.gz,"
                     + " or by several channels as CASE_0000.nii.gz and so on. (ADG-206)");
         }
 
@@ -464,23 +458,21 @@ class DicomSeriesTest {
         }
 
         @Test
-        void withMultiFrameFiles() throws IOException {
-            Path file = image(1, 10).text(0x00280008, "IS", "30").write(images("a"));
+        void withFramesThatShareOnePosition() throws IOException {
+            image(1, 10).whole(0x00280010, 1).text(0x00280008, "IS", "2").write(images("a"));
             label(1, 1).write(labels("a"));
 
-            refuses("DICOM file " + file
-                    + " cannot be used: it is enhanced multi-frame DICOM, with several slices per file (here"
-                    + " 30). Convert the series to NIfTI with dcm2niix -z y -f CASE -o OUT IN, or export it as classic DICOM,"
-                    + " one slice per file. (ADG-206)");
+            assertThatThrownBy(DicomSeriesTest.this::read)
+                    .hasMessageContainingAll("2 frames without positions", "dcmj2pnm", "ADG-206");
         }
 
         @Test
         void inColour() throws IOException {
-            Path file = image(1, 10).text(0x00280004, "CS", "RGB").write(images("a"));
+            image(1, 10).text(0x00280004, "CS", "RGB").write(images("a"));
             label(1, 1).write(labels("a"));
 
-            refuses("DICOM file " + file + " cannot be used: its pixels are RGB, but only MONOCHROME1 and MONOCHROME2"
-                    + " are supported. Save colour images as PNG, TIFF or JPEG; they need no import. (ADG-206)");
+            assertThatThrownBy(DicomSeriesTest.this::read)
+                    .hasMessageContainingAll("its pixels are RGB", "dcmj2pnm", "ADG-206");
         }
 
         @Test

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Sites whose images are DICOM radiographs of 3 x 2 pixels, with PNG masks. */
-class RadiographTest {
+class DicomPictureTest {
 
     private static final int MODALITY = 0x00080060;
     private static final int PATIENT_ID = 0x00100020;
@@ -72,7 +72,7 @@ class RadiographTest {
         radiograph().text(0x00200013, "IS", "2").write(site.resolve("images/a/side.dcm"));
         mask("a");
 
-        assertThatThrownBy(this::read).hasMessageContainingAll("2 radiographs", "a case of its own", "ADG-206");
+        assertThatThrownBy(this::read).hasMessageContainingAll("2 DICOM pictures", "a case of its own", "ADG-206");
     }
 
     @Test
@@ -101,7 +101,7 @@ class RadiographTest {
                     .write(site.resolve("images/a/" + slice + ".dcm"));
         }
 
-        assertThat(Radiograph.isOne(site.resolve("images/a"))).isFalse();
+        assertThat(DicomPicture.isOne(site.resolve("images/a"))).isFalse();
         assertThat(DicomScan.in(site.resolve("images/a"))).hasSize(1);
     }
 

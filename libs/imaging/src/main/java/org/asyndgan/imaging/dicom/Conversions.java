@@ -1,0 +1,49 @@
+package org.asyndgan.imaging.dicom;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** Advice for files that are refused: sentences without a full stop, whose commands run as they are in a POSIX shell. */
+public final class Conversions {
+
+    private Conversions() {}
+
+    public static String byGdcm(Path file) {
+        return decompression(file, "gdcmconv --raw {} {}", "GDCM, the package libgdcm-tools");
+    }
+
+    static String byPydicom(Path file) {
+        return decompression(
+                file,
+                "python -c 'import sys, pydicom; d = pydicom.dcmread(sys.argv[1]);"
+                        + " d.decompress(generate_instance_uid=False); d.save_as(sys.argv[1])' {}",
+                "pydicom 3 and pylibjpeg-openjpeg");
+    }
+
+    private static String decompression(Path file, String command, String needs) {
+        return "Keep a copy of your data, and decompress the folder in place with `find -L " + quoted(folderOf(file))
+                + " -type f -exec " + command + " \\;` (needs " + needs
+                + "). A folder further up converts all cases at once";
+    }
+
+    /** The command that writes one NIfTI file per scan beside a folder, or beside a single file. */
+    public static String toNifti(Path entry) {
+        Path absolute = entry.toAbsolutePath().normalize();
+        return "`dcm2niix -z y " + (Files.isDirectory(entry) ? "" : "-s y ") + "-f %f-%s -o "
+                + quoted(folderOf(absolute)) + " " + quoted(absolute) + "`";
+    }
+
+    public static String toPngFrames(Path file) {
+        return "Write its frames as PNG files with `dcmj2pnm --write-png --all-frames " + quoted(file.toAbsolutePath())
+                + " " + quoted(file.toAbsolutePath()) + "` (needs DCMTK, the package dcmtk), and use those instead";
+    }
+
+    private static Path folderOf(Path entry) {
+        Path absolute = entry.toAbsolutePath();
+        return absolute.getParent() == null ? absolute : absolute.getParent();
+    }
+
+    private static String quoted(Path path) {
+        return "'" + path.toString().replace("'", "'\\''") + "'";
+    }
+}

@@ -1,0 +1,63 @@
+package org.asyndgan.imaging.volume;
+
+import java.util.Optional;
+import org.asyndgan.imaging.dicom.DataSet;
+import org.asyndgan.imaging.dicom.DicomFile;
+import org.asyndgan.imaging.dicom.Tag;
+import org.asyndgan.imaging.volume.VolumeFormat.Use;
+
+/**
+ * Converts the stored values of a grey frame to its modality's unit: by a table, or as value · slope + intercept (PS3.3, C.11.1).
+ *
+ * @param minPadding with {@code maxPadding}, the stored values that become NaN; the range is empty if there are none
+ */
+record Rescaling(
+        double slope, double intercept, Optional<LookupTable> table, boolean isSigned, int minPadding, int maxPadding) {
+
+    /** Padding is ignored for labels, which may have inherited it from their image. */
+    static Rescaling of(DicomFile file, FunctionalGroups groups, int frame, Use use) {
+        DataSet holder = groups.holder(frame, Tag.VALUE_TRANSFORMATION, Tag.SLOPE);
+        double slope = holder.decimal(Tag.SLOPE).orElse(1.0);
+        double intercept = holder.decimal(Tag.INTERCEPT).orElse(0.0);
+        if (slope == 0 || !Double.isFinite(slope) || !Double.isFinite(intercept)) {
+            throw file.refused("it has an invalid rescale slope or intercept: " + slope + " and " + intercept);
+        }
+        boolean isSigned = file.number(Tag.IS_SIGNED, 0) == 1;
+        Optional<LookupTable> table = file.item(Tag.LOOKUP_TABLE)
+                .map(item -> LookupTable.listed(item, Tag.TABLE_DESCRIPTOR, Tag.TABLE_DATA, isSigned));
+        int padding = use == Use.LABEL ? -1 : file.number(Tag.PADDING, -1);
+        if (padding < 0) {
+            return new Rescaling(slope, intercept, table, isSigned, 0, -1);
+        }
+        int limit = file.number(Tag.PADDING_LIMIT, padding);
+        int one = isSigned ? (short) padding : padding;
+        int other = isSigned ? (short) limit : limit;
+        return new Rescaling(slope, intercept, table, isSigned, Math.min(one, other), Math.max(one, other));
+    }
+
+    /** The largest quantisation error that the slope causes. */
+    double rounding() {
+        return slope % 1 == 0 ? 0 : Math.abs(slope) / 2;
+    }
+
+    void apply(int[] stored, float[] values, int offset) {
+        if (table.isPresent()) {
+            LookupTable entries = table.get();
+            for (int i = 0; i < stored.length; i++) {
+                values[offset + i] = entries.at(stored[i]);
+            }
+        } else {
+            long mask = isSigned ? -1 : 0xffff_ffffL;
+            for (int i = 0; i < stored.length; i++) {
+                values[offset + i] = (float) ((stored[i] & mask) * slope + intercept);
+            }
+        }
+        if (minPadding <= maxPadding) {
+            for (int i = 0; i < stored.length; i++) {
+                if (stored[i] >= minPadding && stored[i] <= maxPadding) {
+                    values[offset + i] = Float.NaN;
+                }
+            }
+        }
+    }
+}
