@@ -124,7 +124,8 @@ public record CaseFacts(
             boolean liesInAir,
             List<String> hiddenSegments,
             LabelSurvey survey,
-            LabelCoverage coverage) {
+            LabelCoverage coverage,
+            MaskFit fit) {
 
         static Labels of(LoadedCase loaded) {
             RawImage label = loaded.label();
@@ -140,7 +141,8 @@ public record CaseFacts(
                     loaded.scan().hasLabelsInAir(label::at),
                     loaded.hiddenSegments(),
                     survey,
-                    LabelCoverage.of(loaded));
+                    LabelCoverage.of(loaded),
+                    MaskFit.of(loaded));
         }
     }
 }

@@ -233,6 +233,10 @@ public record Inspection(List<String> lines, List<String> remarks, List<Warning>
         if (warnings.stream().anyMatch(warning -> warning.code() == WarningCode.BLURRED_LABELS)) {
             warnings.removeIf(warning -> CAUSED_BY_BLUR.contains(warning.code()));
         }
+        if (warnings.stream().anyMatch(warning -> warning.code() == WarningCode.TURNED_MASKS)) {
+            // Its advice is to turn the images too.
+            warnings.removeIf(warning -> warning.code() == WarningCode.FLIPPED_SITE);
+        }
         return warnings;
     }
 }

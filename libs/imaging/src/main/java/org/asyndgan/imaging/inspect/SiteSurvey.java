@@ -45,6 +45,7 @@ public final class SiteSurvey {
     private final AnnotationSurvey annotation;
     private final Map<String, List<CaseFiles>> constantChannels = new TreeMap<>();
     private final CaseComparison comparison = new CaseComparison();
+    private final TurnedMasks turnedMasks = new TurnedMasks();
     private final Set<Integer> storedValues = new TreeSet<>();
     /** Whether each test patient has any foreground. */
     private final Map<String, Boolean> findings = new TreeMap<>();
@@ -103,6 +104,7 @@ public final class SiteSurvey {
         requireFewValues(file);
         images.add(file, facts);
         comparison.add(file, facts);
+        turnedMasks.add(file, label.fit());
         storedValues.addAll(label.storedValues());
         contentHash = 31 * contentHash + duplicates.add(folder.name(), file, image, label);
         remarks.addAll(facts.remarks());
@@ -208,6 +210,7 @@ public final class SiteSurvey {
         String site = "Site " + folder.name();
         List<Warning> warnings = new ArrayList<>(folder.skipped().warnings(folder.name()));
         warnings.addAll(unused.warnings());
+        warnings.addAll(turnedMasks.warnings(folder));
         remarks.stream()
                 .limit(MAX_REMARKS)
                 .forEach(remark -> warnings.add(new Warning(WarningCode.VOLUME_FILES, remark + ".")));

@@ -35,6 +35,7 @@ import org.asyndgan.imaging.volume.SizeLimits;
  * @param ignored the positions in the label that are not annotated; their value is 0
  * @param hosts the values that are not annotated in this case, each with the value that its pixels have instead
  * @param hiddenSegments the named structures whose class has lost all its pixels to others
+ * @param isMatchedByIndex whether the header of the label is disregarded
  * @param isTurned whether an EXIF orientation was applied to either file
  * @param isWhiteZero whether the label is a WhiteIsZero TIFF
  */
@@ -46,6 +47,7 @@ public record LoadedCase(
         BitSet ignored,
         Map<Integer, Integer> hosts,
         List<String> hiddenSegments,
+        boolean isMatchedByIndex,
         boolean isTurned,
         boolean isWhiteZero) {
 
@@ -132,6 +134,7 @@ public record LoadedCase(
                 mapping.ignored(original, scan.slices()),
                 hosts,
                 hiddenSegments,
+                site.description().matchesLabelsByIndex(),
                 isTurned,
                 isWhiteZero);
     }

@@ -48,6 +48,7 @@ public enum WarningCode {
     SPACING_UNITS(Severity.SERIOUS),
     FLIPPED_SITE(Severity.SERIOUS),
     MIXED_CONVENTIONS(Severity.SERIOUS),
+    TURNED_MASKS(Severity.SERIOUS),
     FIELD_OF_VIEW(Severity.MINOR),
     SLICE_SPACING(Severity.MINOR),
     CLASS_SIZE(Severity.MINOR),
