@@ -35,6 +35,7 @@ import org.asyndgan.imaging.prepared.Preparation;
 import org.asyndgan.imaging.prepared.SiteDataset;
 import org.asyndgan.imaging.problem.Warning;
 import org.asyndgan.imaging.problem.WarningCode;
+import org.asyndgan.imaging.scan.ScanReading;
 import org.asyndgan.imaging.volume.Plane;
 import org.asyndgan.protocol.BatchId;
 import org.asyndgan.protocol.GeneratorVersion;
@@ -285,7 +286,10 @@ class PartialLabelsTest {
         assertThat(open("")).isEmpty();
 
         assertThatThrownBy(() -> AnnotationSurvey.requireDeclared(
-                        folder.sites().get(0), new ClassTable(List.of(0, LIVER, SPLEEN)), Plane.NONE, Set.of()))
+                        folder.sites().get(0),
+                        new ClassTable(List.of(0, LIVER, SPLEEN)),
+                        ScanReading.in(Plane.NONE),
+                        Set.of()))
                 .hasMessageContaining("b:2=unlabelled");
     }
 

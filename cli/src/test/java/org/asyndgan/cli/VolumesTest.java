@@ -21,6 +21,7 @@ import org.asyndgan.imaging.inspect.DatasetSummary;
 import org.asyndgan.imaging.layout.DatasetFolder;
 import org.asyndgan.imaging.patients.CaseFiles;
 import org.asyndgan.imaging.patients.Split;
+import org.asyndgan.imaging.scan.ScanReading;
 import org.asyndgan.imaging.volume.Plane;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.runs.plan.DataSettings;
@@ -168,7 +169,8 @@ class VolumesTest {
         }
         RunSettings requested = RunSettings.DEFAULT.with("image.plane", Plane.SAGITTAL);
         var local = new LocalSettings(folder.resolve("long").toString(), List.of(), Scoring.ALL_REAL, Map.of());
-        LocalData found = LocalData.of(local, RunFolder.create(folder.resolve("runs"), "first"), Plane.SAGITTAL);
+        LocalData found =
+                LocalData.of(local, RunFolder.create(folder.resolve("runs"), "first"), ScanReading.in(Plane.SAGITTAL));
 
         RunSettings run = DataSettings.apply(
                 requested, Set.of("image.plane", "image.size"), found.summary().profile());
@@ -212,9 +214,9 @@ class VolumesTest {
     void aRunKeepsTheirSplitAndClassNames() {
         LocalSettings settings = new LocalSettings(data.toString(), List.of(), Scoring.ALL_REAL, Map.of());
         RunFolder run = RunFolder.create(folder.resolve("runs"), "first");
-        LocalData begun = LocalData.of(settings, run, Plane.NONE);
+        LocalData begun = LocalData.of(settings, run, ScanReading.in(Plane.NONE));
 
-        LocalData resumed = LocalData.of(settings, run, Plane.NONE);
+        LocalData resumed = LocalData.of(settings, run, ScanReading.in(Plane.NONE));
 
         assertThat(resumed.sites()).isEqualTo(begun.sites());
         assertThat(resumed.summary().classes().name(1)).isEqualTo("liver");

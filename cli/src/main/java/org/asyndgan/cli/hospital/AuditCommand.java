@@ -76,7 +76,7 @@ public final class AuditCommand implements Runnable {
         RunPlanner planner = flags.planner();
         var summary = DatasetSummary.of(
                 new DatasetFolder(data, List.of(site)),
-                planner.requested().image().plane());
+                planner.requested().image().reading());
         RunSettings run = planner.plan(summary.profile());
         List<DenoiserPlan> plans =
                 groups.stream().map(group -> plan(run, group)).toList();

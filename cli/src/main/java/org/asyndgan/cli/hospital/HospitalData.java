@@ -42,7 +42,7 @@ record HospitalData(DatasetFolder folder, PictureScale scale, Set<WarningCode> a
      */
     ExperimentSettings fitTo(RunSettings run, Screen screen) {
         folder.requireNoConflictWith(run.classTable(), accepted);
-        DatasetSummary summary = DatasetSummary.of(folder, run.image().plane());
+        DatasetSummary summary = DatasetSummary.of(folder, run.image().reading());
         screen.show(Inspection.of(folder, summary).plus(NameCheck.ofChannels(folder, run.dataset())), accepted);
         RunSettings scaled =
                 run.dataset().hasVolumes() ? run : scaled(run, summary.profile().grid());
@@ -54,7 +54,7 @@ record HospitalData(DatasetFolder folder, PictureScale scale, Set<WarningCode> a
         if (!summary.classes().values().containsAll(run.image().labels())) {
             folder.sites()
                     .forEach(site -> AnnotationSurvey.requireDeclared(
-                            site, run.classTable(), run.image().plane(), accepted));
+                            site, run.classTable(), run.image().reading(), accepted));
         }
         return new ExperimentSettings(scaled, folder, summary);
     }

@@ -98,7 +98,7 @@ public final class InspectCommand implements Callable<Integer> {
                     "--profile describes the training cases of one site; pass that site's folder as --data");
         }
         DatasetSummary summary = withProgress(() ->
-                DatasetSummary.of(folder, flags.planner().requested().image().plane()));
+                DatasetSummary.of(folder, flags.planner().requested().image().reading()));
         Inspection inspection = Inspection.of(folder, summary);
         inspection.lines().forEach(out::println);
         RunSettings run = PlanCommand.plan(summary.profile(), inspection.warnings(), flags, out);

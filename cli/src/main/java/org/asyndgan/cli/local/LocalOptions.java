@@ -148,7 +148,7 @@ final class LocalOptions {
     private LocalData plan(RunPlanner planner, LocalSettings local, RunFolder folder, Screen screen) {
         try {
             LocalData data =
-                    LocalData.of(local, folder, planner.requested().image().plane());
+                    LocalData.of(local, folder, planner.requested().image().reading());
             screen.note(data.describe());
             // The summary is of the user's folder. The run's lists declare all classes.
             Structures.requirePublishableNames(data.summary().sites().stream()

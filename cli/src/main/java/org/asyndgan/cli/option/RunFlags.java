@@ -57,6 +57,7 @@ public final class RunFlags {
             "image.patch",
             "image.mapping",
             "image.resampling",
+            "image.dicomUnits",
             "generator.keepsMeans",
             "image.bodyCrop",
             "image.classNames",

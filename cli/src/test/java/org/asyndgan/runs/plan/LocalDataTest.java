@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import org.asyndgan.cli.TinyTraining;
 import org.asyndgan.imaging.image.TrainingSample;
+import org.asyndgan.imaging.scan.ScanReading;
 import org.asyndgan.imaging.volume.Plane;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.segmentation.evaluation.Comparison;
@@ -31,7 +32,7 @@ class LocalDataTest {
     void scoresTheTrainersUNetsExactlyLikeTheBaselines() throws IOException {
         TinyTraining.in(folder);
         var local = new LocalSettings(folder.resolve("data").toString(), List.of(), Scoring.ALL_REAL, Map.of());
-        LocalData data = LocalData.of(local, RunFolder.create(folder, "first"), Plane.NONE);
+        LocalData data = LocalData.of(local, RunFolder.create(folder, "first"), ScanReading.in(Plane.NONE));
         Comparison baselines = data.baselines(RUN, folder.resolve("baselines"));
         List<TrainingSample> samples = SegmentationData.of(
                         RUN, data.sites(), data.siteNames(), site -> data.loadLabelled(site, RUN))

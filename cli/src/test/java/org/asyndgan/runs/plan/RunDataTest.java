@@ -20,6 +20,7 @@ import org.asyndgan.imaging.layout.SiteFolder;
 import org.asyndgan.imaging.output.PngFile;
 import org.asyndgan.imaging.patients.CaseFiles;
 import org.asyndgan.imaging.patients.Split;
+import org.asyndgan.imaging.scan.ScanReading;
 import org.asyndgan.imaging.volume.Plane;
 import org.asyndgan.protocol.RunSettings;
 import org.junit.jupiter.api.BeforeEach;
@@ -49,11 +50,11 @@ class RunDataTest {
 
     @Test
     void aResumedRunKeepsItsTestImages() {
-        List<String> before = names(LocalData.of(settings, run, Plane.NONE), Split.TEST);
+        List<String> before = names(LocalData.of(settings, run, ScanReading.in(Plane.NONE)), Split.TEST);
         write("00");
         write("-1");
 
-        LocalData after = LocalData.of(settings, run, Plane.NONE);
+        LocalData after = LocalData.of(settings, run, ScanReading.in(Plane.NONE));
 
         assertThat(before).containsExactly("03", "07");
         assertThat(names(after, Split.TEST)).isEqualTo(before);
@@ -63,8 +64,11 @@ class RunDataTest {
     @Test
     void namesAChangedColourTable() throws IOException {
         Path colours = Files.writeString(folder.resolve("data/LabelMap.TXT"), "liver:1,1,1::");
-        LocalData.of(settings, run, Plane.NONE);
-        assertThat(LocalData.of(settings, run, Plane.NONE).summary().classes().name(1))
+        LocalData.of(settings, run, ScanReading.in(Plane.NONE));
+        assertThat(LocalData.of(settings, run, ScanReading.in(Plane.NONE))
+                        .summary()
+                        .classes()
+                        .name(1))
                 .isEqualTo("liver");
 
         assertChangeIsNamed(colours);
@@ -72,21 +76,23 @@ class RunDataTest {
 
     @Test
     void aResumedRunIgnoresAChangedManifestAndClassNames() throws IOException {
-        List<SiteFolder> before = LocalData.of(settings, run, Plane.NONE).sites();
+        List<SiteFolder> before =
+                LocalData.of(settings, run, ScanReading.in(Plane.NONE)).sites();
         Files.writeString(folder.resolve("data/mercy/manifest.csv"), "file,split\n01,test\n02,train\n");
         Files.writeString(folder.resolve("data/mercy/dataset.json"), "{\"labels\": {\"liver\": 1}}");
 
-        assertThat(LocalData.of(settings, run, Plane.NONE).sites()).isEqualTo(before);
+        assertThat(LocalData.of(settings, run, ScanReading.in(Plane.NONE)).sites())
+                .isEqualTo(before);
         assertThat(DatasetFolder.open(run.data()).sites()).isEqualTo(before);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "{}", "{\"folder\": 1, \"list\": {}}", "{\"folder\": \"/\", \"list\": {\"cas"})
     void refusesADamagedList(String text) throws IOException {
-        LocalData.of(settings, run, Plane.NONE);
+        LocalData.of(settings, run, ScanReading.in(Plane.NONE));
         Files.writeString(run.data().resolve("mercy/file-list.json"), text);
 
-        assertThatThrownBy(() -> LocalData.of(settings, run, Plane.NONE))
+        assertThatThrownBy(() -> LocalData.of(settings, run, ScanReading.in(Plane.NONE)))
                 .hasMessageContainingAll("file-list.json", "damaged", "ADG-711");
     }
 
@@ -105,19 +111,20 @@ class RunDataTest {
         run.keep(RunSettings.DEFAULT, settings);
         Path moved = Files.move(folder.resolve("data"), folder.resolve("moved"));
         settings = new LocalSettings(moved.toString(), List.of(), Scoring.ALL_REAL, Map.of());
-        assertThatThrownBy(() -> LocalData.of(settings, run, Plane.NONE))
+        assertThatThrownBy(() -> LocalData.of(settings, run, ScanReading.in(Plane.NONE)))
                 .hasMessageContaining("01.png has been removed");
 
         run.followData(settings);
 
-        assertThat(names(LocalData.of(settings, run, Plane.NONE), Split.TEST)).containsExactly("01");
+        assertThat(names(LocalData.of(settings, run, ScanReading.in(Plane.NONE)), Split.TEST))
+                .containsExactly("01");
         assertChangeIsNamed(moved.resolve("mercy/labels/02.png"));
     }
 
     @Test
     void namesWhatHasChangedSinceTheRunBegan() throws IOException {
         Path data = Path.of(settings.data());
-        LocalData.of(settings, run, Plane.NONE);
+        LocalData.of(settings, run, ScanReading.in(Plane.NONE));
         run.keep(RunSettings.DEFAULT, settings);
         assertThat(run.dataChanges()).isEmpty();
 
@@ -143,7 +150,7 @@ class RunDataTest {
                 03.png,Poe,test
                 """);
 
-        LocalData data = LocalData.of(settings, run, Plane.NONE);
+        LocalData data = LocalData.of(settings, run, ScanReading.in(Plane.NONE));
 
         SiteFolder mercy = data.sites().get(0);
         assertThat(new RunData(run.data()).changes(Path.of(settings.data()))).isEmpty();
@@ -170,7 +177,8 @@ class RunDataTest {
                 @x.png,+49,test
                 """);
 
-        SiteFolder mercy = LocalData.of(settings, run, Plane.NONE).sites().getFirst();
+        SiteFolder mercy =
+                LocalData.of(settings, run, ScanReading.in(Plane.NONE)).sites().getFirst();
 
         assertThat(mercy.cases()).extracting(CaseFiles::name).containsExactly("01", "02", "03", "@x");
         assertThat(mercy.cases())
@@ -181,21 +189,23 @@ class RunDataTest {
 
     @Test
     void aFileThatIsGoneOrChangedIsNamed() throws IOException {
-        LocalData.of(settings, run, Plane.NONE);
+        LocalData.of(settings, run, ScanReading.in(Plane.NONE));
         Path image = folder.resolve("data/mercy/images/03.png").toRealPath();
         byte[] content = Files.readAllBytes(image);
 
         Files.copy(folder.resolve("data/mercy/images/04.png"), image, StandardCopyOption.REPLACE_EXISTING);
-        assertThatThrownBy(() -> LocalData.of(settings, run, Plane.NONE))
+        assertThatThrownBy(() -> LocalData.of(settings, run, ScanReading.in(Plane.NONE)))
                 .isInstanceOf(CodedException.class)
                 .hasMessageContainingAll("images/03.png has changed", "ADG-711");
 
         Files.delete(image);
-        assertThatThrownBy(() -> LocalData.of(settings, run, Plane.NONE))
+        assertThatThrownBy(() -> LocalData.of(settings, run, ScanReading.in(Plane.NONE)))
                 .hasMessageContainingAll("images/03.png is missing", "ADG-711");
 
         Files.write(image, content);
-        assertThat(LocalData.of(settings, run, Plane.NONE).summary().cases(Split.TEST))
+        assertThat(LocalData.of(settings, run, ScanReading.in(Plane.NONE))
+                        .summary()
+                        .cases(Split.TEST))
                 .isEqualTo(2);
     }
 
@@ -203,9 +213,12 @@ class RunDataTest {
     @ValueSource(strings = {"line\nbreak", "carriage\rreturn", "back\\slash\\n", "two  blanks"})
     void aRunWithAnUnusualFileNameResumes(String name) {
         write(name);
-        LocalData.of(settings, run, Plane.NONE);
+        LocalData.of(settings, run, ScanReading.in(Plane.NONE));
 
-        assertThat(LocalData.of(settings, run, Plane.NONE).sites().getFirst().cases())
+        assertThat(LocalData.of(settings, run, ScanReading.in(Plane.NONE))
+                        .sites()
+                        .getFirst()
+                        .cases())
                 .extracting(CaseFiles::name)
                 .hasSize(11)
                 .contains(name);
@@ -232,7 +245,7 @@ class RunDataTest {
 
     @Test
     void doesNotFollowToAFolderWithOtherData() throws IOException {
-        LocalData.of(settings, run, Plane.NONE);
+        LocalData.of(settings, run, ScanReading.in(Plane.NONE));
         run.keep(RunSettings.DEFAULT, settings);
         Path other = folder.resolve("other");
         var elsewhere = new LocalSettings(other.toString(), List.of(), Scoring.ALL_REAL, Map.of());
@@ -243,13 +256,13 @@ class RunDataTest {
         assertThatThrownBy(() -> run.followData(elsewhere)).hasMessageContainingAll("labels/07.png", "ADG-711");
 
         assertThat(run.local()).isEqualTo(settings);
-        assertThatThrownBy(() -> LocalData.of(settings, run, Plane.NONE))
+        assertThatThrownBy(() -> LocalData.of(settings, run, ScanReading.in(Plane.NONE)))
                 .hasMessageContaining("Files in " + folder.resolve("data/mercy"));
     }
 
     @Test
     void replacingARunKeepsTheImages() throws IOException {
-        LocalData.of(settings, run, Plane.NONE);
+        LocalData.of(settings, run, ScanReading.in(Plane.NONE));
 
         RunFolder.create(folder.resolve("runs"), "first");
 
@@ -287,7 +300,10 @@ class RunDataTest {
 
         label(2).write(site.resolve("labels/p0/kidney.nii"));
         Files.copy(site.resolve("images/p1/0.dcm"), site.resolve("images/p0/9.dcm"));
-        assertThat(LocalData.of(settings, run, Plane.NONE).summary().classes().classes())
+        assertThat(LocalData.of(settings, run, ScanReading.in(Plane.NONE))
+                        .summary()
+                        .classes()
+                        .classes())
                 .isEqualTo(3);
 
         assertChangeIsNamed(site.resolve("images/p0/1.dcm"));
@@ -315,15 +331,15 @@ class RunDataTest {
     private void assertChangeIsNamed(Path file) throws IOException {
         byte[] content = Files.readAllBytes(file);
         Files.write(file, Arrays.copyOf(content, content.length + 2));
-        assertThatThrownBy(() -> LocalData.of(settings, run, Plane.NONE))
+        assertThatThrownBy(() -> LocalData.of(settings, run, ScanReading.in(Plane.NONE)))
                 .hasMessageContainingAll(file.getFileName() + " has changed", "ADG-711");
         Files.write(file, content);
     }
 
     /** Starts and resumes the run, checks that it trains on the user's voxels, and returns its settings. */
     private RunSettings keptLikeTheOriginal() {
-        LocalData.of(settings, run, Plane.NONE);
-        LocalData resumed = LocalData.of(settings, run, Plane.NONE);
+        LocalData.of(settings, run, ScanReading.in(Plane.NONE));
+        LocalData resumed = LocalData.of(settings, run, ScanReading.in(Plane.NONE));
         RunSettings derived = DataSettings.apply(
                 RunSettings.DEFAULT, Set.of(), resumed.summary().profile());
         SiteFolder original =

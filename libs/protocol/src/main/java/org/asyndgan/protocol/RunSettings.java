@@ -33,9 +33,11 @@ import org.asyndgan.imaging.profile.ClassProfile;
 import org.asyndgan.imaging.profile.ClassProfileText;
 import org.asyndgan.imaging.profile.RunProfile;
 import org.asyndgan.imaging.scan.DatasetSettings;
+import org.asyndgan.imaging.scan.DicomUnits;
 import org.asyndgan.imaging.scan.Fit;
 import org.asyndgan.imaging.scan.IntensityMapping;
 import org.asyndgan.imaging.scan.Modality;
+import org.asyndgan.imaging.scan.ScanReading;
 import org.asyndgan.imaging.volume.Plane;
 
 /**
@@ -348,7 +350,8 @@ public record RunSettings(
                 image.outline(),
                 image.bodyCrop(),
                 image.mapping(),
-                image.resampling());
+                image.resampling(),
+                image.dicomUnits());
     }
 
     /** Fails with ADG-432 if this release cannot continue the run's training. */
@@ -397,6 +400,9 @@ public record RunSettings(
 
             @Help("How images are resized; LINEAR blurs thin structures more than CUBIC")
             Resampling resampling,
+
+            @Help("Whether the modality in a DICOM header counts, so that PET becomes SUV (DECLARED), or not (IGNORED)")
+            DicomUnits dicomUnits,
 
             @Help("Pixel values in the label files, one per class, background first")
             List<Integer> labels,
@@ -496,6 +502,10 @@ public record RunSettings(
 
         public List<Modality> modalities() {
             return channels.stream().map(Modality::parse).toList();
+        }
+
+        public ScanReading reading() {
+            return new ScanReading(plane, dicomUnits);
         }
 
         /** The label values of each region, by name. */

@@ -11,6 +11,7 @@ import org.asyndgan.base.format.StoredFormat;
 import org.asyndgan.base.method.GuidanceScope;
 import org.asyndgan.imaging.image.OutlineDetail;
 import org.asyndgan.imaging.image.Resampling;
+import org.asyndgan.imaging.scan.DicomUnits;
 import org.asyndgan.imaging.scan.IntensityMapping;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,6 +43,7 @@ class StoredRunTest {
         assertThat(run.draft().guidance()).isEqualTo(1.6);
         assertThat(run.draft().guidanceScope()).isEqualTo(GuidanceScope.ALL_LEVELS);
         assertThat(run.image().resampling()).isEqualTo(Resampling.LINEAR);
+        assertThat(run.dataset().reading().units()).isEqualTo(DicomUnits.IGNORED);
         assertThat(run.generator().keepsMeans()).isFalse();
         assertThat(run.image().mapping()).isEqualTo(IntensityMapping.PIECEWISE_LINEAR);
     }

@@ -65,7 +65,7 @@ public record TestSet(RunSettings run, List<SiteFolder> sites) {
                         SegmentationTraining.memory(run).copiesAtOnce(),
                         files -> {
                             LoadedCase loaded = LoadedCase.read(
-                                    site, files, labels, run.image().plane());
+                                    site, files, labels, run.image().reading());
                             return new Predicted(
                                     loaded.classes(run.classTable()),
                                     loaded.unlabelled(run.classTable()),

@@ -169,7 +169,7 @@ public record Prediction(
     /** Reads a case and passes it on; returns the error message if the case itself is at fault. */
     private static Optional<String> segment(ScanTree.Case one, RunSettings run, Consumer<Scan> segmentation) {
         try {
-            segmentation.accept(one.read(run.image().plane()));
+            segmentation.accept(one.read(run.image().reading()));
             return Optional.empty();
         } catch (CodedException e) {
             if (e.code() == ErrorCode.PREDICTION_NOT_WRITTEN) {

@@ -31,6 +31,7 @@ public final class Migrations {
             Map.entry("image.bodyCrop", true),
             Map.entry("image.mapping", "PIECEWISE_LINEAR"),
             Map.entry("image.resampling", "LINEAR"),
+            Map.entry("image.dicomUnits", "IGNORED"),
             Map.entry("draft.guidance", 1.6),
             Map.entry("draft.guidanceScope", "ALL_LEVELS"),
             Map.entry("draft.coupling", "LAYOUT"),

@@ -21,8 +21,8 @@ import org.asyndgan.imaging.prepared.LabelCoverage;
 import org.asyndgan.imaging.prepared.LoadedCase;
 import org.asyndgan.imaging.problem.Warning;
 import org.asyndgan.imaging.problem.WarningCode;
+import org.asyndgan.imaging.scan.ScanReading;
 import org.asyndgan.imaging.volume.LabelRounding;
-import org.asyndgan.imaging.volume.Plane;
 
 /** Finds signs that one site's labels are partial although nothing declares it. */
 public final class AnnotationSurvey {
@@ -61,7 +61,8 @@ public final class AnnotationSurvey {
     }
 
     /** Reads a site's cases, and fails with ADG-220 if they seem to label a run's classes only in part. */
-    public static void requireDeclared(SiteFolder site, ClassTable classes, Plane plane, Set<WarningCode> accepted) {
+    public static void requireDeclared(
+            SiteFolder site, ClassTable classes, ScanReading reading, Set<WarningCode> accepted) {
         if (accepted.containsAll(
                 Set.of(WarningCode.ABSENT_CLASS, WarningCode.INCOMPLETE_CASES, WarningCode.SPARSE_SLICES))) {
             return;
@@ -69,7 +70,7 @@ public final class AnnotationSurvey {
         var survey = new AnnotationSurvey(site);
         LabelReader labels = site.labelReader();
         for (CaseFiles file : site.cases()) {
-            LoadedCase loaded = LoadedCase.read(site, file, labels, plane);
+            LoadedCase loaded = LoadedCase.read(site, file, labels, reading);
             // A value that the run does not know (ADG-207) is the more likely reason for a missing class.
             loaded.classes(classes);
             survey.add(file, LabelCoverage.of(loaded));

@@ -20,6 +20,7 @@ import org.asyndgan.imaging.prepared.LoadedCase;
 import org.asyndgan.imaging.problem.DatasetException;
 import org.asyndgan.imaging.problem.Warning;
 import org.asyndgan.imaging.problem.WarningCode;
+import org.asyndgan.imaging.scan.ScanReading;
 import org.asyndgan.imaging.volume.Plane;
 import org.asyndgan.imaging.volume.SizeLimits;
 
@@ -52,14 +53,19 @@ public record DatasetSummary(
 
     /** Like {@link #of(DatasetFolder)}, with volumes sliced in this plane; {@link Plane#NONE} is the most common one. */
     public static DatasetSummary of(DatasetFolder folder, Plane plane) {
+        return of(folder, ScanReading.in(plane));
+    }
+
+    /** Like {@link #of(DatasetFolder, Plane)}, as a run reads its volumes. */
+    public static DatasetSummary of(DatasetFolder folder, ScanReading reading) {
         DatasetSummary summary =
-                of(folder, (site, file, labels) -> CaseFacts.of(LoadedCase.read(site, file, labels, plane)));
+                of(folder, (site, file, labels) -> CaseFacts.of(LoadedCase.read(site, file, labels, reading)));
         DataProfile profile = summary.profile();
         // Slices and their orientation depend on the run's plane, which is known only now.
-        boolean isMixed = plane == Plane.NONE
+        boolean isMixed = reading.plane() == Plane.NONE
                 && profile.grid().hasVolumes()
                 && profile.planes().size() > 1;
-        return isMixed ? of(folder, profile.grid().plane()) : summary;
+        return isMixed ? of(folder, new ScanReading(profile.grid().plane(), reading.units())) : summary;
     }
 
     /** Like {@link #of(DatasetFolder)}, for cases that the caller measures. */

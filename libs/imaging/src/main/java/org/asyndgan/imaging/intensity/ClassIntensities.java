@@ -71,7 +71,7 @@ public record ClassIntensities(List<Case> cases) {
                 patient -> {
                     var pixels = new Pixels(classes.classes(), settings);
                     for (CaseFiles files : patient) {
-                        addReal(pixels, LoadedCase.read(site, files, reader, settings.plane()), classes, settings);
+                        addReal(pixels, LoadedCase.read(site, files, reader, settings.reading()), classes, settings);
                     }
                     return pixels.toCase();
                 }));

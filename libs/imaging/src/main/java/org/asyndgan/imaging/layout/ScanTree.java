@@ -19,10 +19,10 @@ import org.asyndgan.base.ErrorCode;
 import org.asyndgan.imaging.dicom.DicomFile;
 import org.asyndgan.imaging.scan.Scan;
 import org.asyndgan.imaging.scan.ScanFiles;
+import org.asyndgan.imaging.scan.ScanReading;
 import org.asyndgan.imaging.volume.DicomPicture;
 import org.asyndgan.imaging.volume.DicomScan;
 import org.asyndgan.imaging.volume.Listing;
-import org.asyndgan.imaging.volume.Plane;
 import org.asyndgan.imaging.volume.VolumeFiles;
 
 /**
@@ -224,8 +224,8 @@ public final class ScanTree {
             }
         }
 
-        public Scan read(Plane plane) {
-            return part.map(scan -> Scan.read(files, scan, plane)).orElseGet(() -> Scan.read(files, plane));
+        public Scan read(ScanReading reading) {
+            return part.map(scan -> Scan.read(files, scan, reading)).orElseGet(() -> Scan.read(files, reading));
         }
     }
 }

@@ -23,6 +23,7 @@ import org.asyndgan.imaging.layout.Structures;
 import org.asyndgan.imaging.patients.CaseFiles;
 import org.asyndgan.imaging.problem.DatasetException;
 import org.asyndgan.imaging.scan.Scan;
+import org.asyndgan.imaging.scan.ScanReading;
 import org.asyndgan.imaging.volume.FileFormats;
 import org.asyndgan.imaging.volume.Plane;
 import org.asyndgan.imaging.volume.SizeLimits;
@@ -51,21 +52,25 @@ public record LoadedCase(
         boolean isTurned,
         boolean isWhiteZero) {
 
+    /** Like {@link #read(SiteFolder, CaseFiles, LabelReader, ScanReading)}, for a case that belongs to no run. */
+    public static LoadedCase read(SiteFolder site, CaseFiles file, LabelReader labels, Plane plane) {
+        return read(site, file, labels, ScanReading.in(plane));
+    }
+
     /**
      * Decodes the image and the label.
      *
-     * @param plane see {@link Scan#read}
      * @throws org.asyndgan.base.CodedException ADG-205 if their grids differ; ADG-206 or 215 if one is invalid
      */
-    public static LoadedCase read(SiteFolder site, CaseFiles file, LabelReader labels, Plane plane) {
-        return SizeLimits.withinHeap(file.image(), () -> decode(site, file, labels, plane));
+    public static LoadedCase read(SiteFolder site, CaseFiles file, LabelReader labels, ScanReading reading) {
+        return SizeLimits.withinHeap(file.image(), () -> decode(site, file, labels, reading));
     }
 
-    private static LoadedCase decode(SiteFolder site, CaseFiles file, LabelReader labels, Plane plane) {
+    private static LoadedCase decode(SiteFolder site, CaseFiles file, LabelReader labels, ScanReading reading) {
         boolean isLabelAPicture = FileFormats.hasPictureExtension(file.label());
         if (file.scan().isVolume()) {
             // A damaged DICOM picture passes for a volume, so its own error comes first.
-            Scan scan = Scan.read(file.scan(), plane);
+            Scan scan = Scan.read(file.scan(), reading);
             if (isLabelAPicture) {
                 throw new DatasetException(
                         ErrorCode.SIZE_MISMATCH,
@@ -84,7 +89,7 @@ public record LoadedCase(
         if (PictureFolder.isOne(file.label())) {
             PictureFolder structures = PictureFolder.of(file.label());
             structures.files().forEach(label -> requireSameSize(file.image(), label));
-            Scan scan = Scan.read(file.scan(), plane);
+            Scan scan = Scan.read(file.scan(), reading);
             var merged = structures.merge(Structures.values(file, site.description()), scan.height(), scan.width());
             return mapped(site, file, scan, merged.label(), merged.hidden(), scan.isTurned(), false);
         }
@@ -97,7 +102,7 @@ public record LoadedCase(
                             + " is a volume. Save the label as PNG or TIFF, or both as volumes.");
         }
         requireSameSize(file.image(), file.label());
-        Scan scan = Scan.read(file.scan(), plane);
+        Scan scan = Scan.read(file.scan(), reading);
         StoredImage stored = ImageDecoder.read(file.label());
         boolean isTurned = scan.isTurned() || !stored.orientation().isUpright();
         return mapped(

@@ -96,7 +96,7 @@ public final class Preparation {
     }
 
     LoadedCase read(CaseFiles file) {
-        return LoadedCase.read(site, file, labels, settings.plane());
+        return LoadedCase.read(site, file, labels, settings.reading());
     }
 
     PreparedCase prepare(LoadedCase loaded) {

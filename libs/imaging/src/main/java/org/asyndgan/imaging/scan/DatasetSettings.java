@@ -32,7 +32,8 @@ public record DatasetSettings(
         OutlineDetail outline,
         boolean bodyCrop,
         IntensityMapping mapping,
-        Resampling resampling) {
+        Resampling resampling,
+        DicomUnits dicomUnits) {
 
     /** A picture that almost fills the input is padded instead, because resampling would only blur it. */
     private static final double MIN_ENLARGEMENT = 1.1;
@@ -78,7 +79,12 @@ public record DatasetSettings(
                 OutlineDetail.COARSE,
                 false,
                 IntensityMapping.PIECEWISE_LINEAR,
-                Resampling.LINEAR);
+                Resampling.LINEAR,
+                DicomUnits.DECLARED);
+    }
+
+    public ScanReading reading() {
+        return new ScanReading(plane, dicomUnits);
     }
 
     public boolean isRgb() {

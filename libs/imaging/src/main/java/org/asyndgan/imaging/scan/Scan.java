@@ -28,6 +28,7 @@ import org.asyndgan.imaging.image.RawImage;
 import org.asyndgan.imaging.image.Resampling;
 import org.asyndgan.imaging.image.Resize;
 import org.asyndgan.imaging.problem.DatasetException;
+import org.asyndgan.imaging.volume.DeclaredUnit;
 import org.asyndgan.imaging.volume.DicomScan;
 import org.asyndgan.imaging.volume.PercentileWindow;
 import org.asyndgan.imaging.volume.Plane;
@@ -63,13 +64,17 @@ public final class Scan {
         this.volume = volume;
     }
 
+    /** Like {@link #read(ScanFiles, ScanReading)}, for a scan that belongs to no run. */
+    public static Scan read(ScanFiles files, Plane plane) {
+        return read(files, ScanReading.in(plane));
+    }
+
     /**
      * Decodes all channels.
      *
-     * @param plane the plane in which a volume is sliced; {@link Plane#NONE} for its acquisition plane
      * @throws org.asyndgan.base.CodedException ADG-205, 206, 210 or 221 if a file is invalid or the channels do not match
      */
-    public static Scan read(ScanFiles files, Plane plane) {
+    public static Scan read(ScanFiles files, ScanReading reading) {
         if (!files.isVolume()) {
             Scan scan = new Scan(files, Optional.empty());
             files.files().forEach(scan::addPicture);
@@ -79,19 +84,25 @@ public final class Scan {
             }
             return scan;
         }
-        return of(files, Slices.read(List.copyOf(files.files().values()), known(plane)));
+        List<Path> entries = List.copyOf(files.files().values());
+        return of(
+                files,
+                Slices.read(entries, known(reading.plane())),
+                reading,
+                i -> DeclaredUnit.of(entries.get(Math.min(i, entries.size() - 1))));
     }
 
-    /** Like {@link #read(ScanFiles, Plane)}, for one of several scans in the case's only folder. */
-    public static Scan read(ScanFiles files, DicomScan part, Plane plane) {
-        return of(files, Slices.read(part, known(plane)));
+    /** Like {@link #read(ScanFiles, ScanReading)}, for one of several scans in the case's only folder. */
+    public static Scan read(ScanFiles files, DicomScan part, ScanReading reading) {
+        return of(files, Slices.read(part, known(reading.plane())), reading, _ -> DeclaredUnit.of(part));
     }
 
     private static Optional<Plane> known(Plane plane) {
         return Optional.of(plane).filter(one -> one != Plane.NONE);
     }
 
-    private static Scan of(ScanFiles files, Slices slices) {
+    private static Scan of(
+            ScanFiles files, Slices slices, ScanReading reading, IntFunction<DeclaredUnit> unitOfChannel) {
         Scan scan = new Scan(files, Optional.of(slices));
         List<Integer> numbers = List.copyOf(files.files().keySet());
         if (numbers.size() > 1 && numbers.size() != slices.channels().size()) {
@@ -100,7 +111,8 @@ public final class Scan {
         for (int i = 0; i < slices.channels().size(); i++) {
             scan.addVolume(
                     numbers.size() > 1 ? numbers.get(i) : numbers.get(0) + i,
-                    slices.channels().get(i));
+                    slices.channels().get(i),
+                    reading.units() == DicomUnits.DECLARED ? unitOfChannel.apply(i) : new DeclaredUnit.Undeclared());
         }
         scan.requireNamesInStep();
         scan.dropConstantChannels();
@@ -158,11 +170,18 @@ public final class Scan {
                             range.getMin(),
                             range.getMax(),
                             false,
-                            image.channels() > 1));
+                            image.channels() > 1,
+                            new DeclaredUnit.Undeclared()));
         }
     }
 
-    private void addVolume(int number, float[][] slices) {
+    private void addVolume(int number, float[][] slices, DeclaredUnit unit) {
+        double factor = unit.factor();
+        for (int z = 0; factor != 1 && z < slices.length; z++) {
+            for (int p = 0; p < slices[z].length; p++) {
+                slices[z][p] = (float) (slices[z][p] * factor);
+            }
+        }
         PercentileWindow percentiles = PercentileWindow.of(height(), width(), slices);
         // The background, if there is one, stays distinct from the darkest tissue.
         float low = Float.isNaN(percentiles.background()) ? percentiles.low() : percentiles.background();
@@ -177,7 +196,8 @@ public final class Scan {
         boolean hasAir = air >= MIN_AIR * slices.length * height() * width();
         var window = new IntensityWindow(low, percentiles.high());
         channels.put(
-                number, new Channel(z -> p -> slices[z][p], window, 0, percentiles.floor(), highest, hasAir, false));
+                number,
+                new Channel(z -> p -> slices[z][p], window, 0, percentiles.floor(), highest, hasAir, false, unit));
     }
 
     public ScanFiles files() {
@@ -207,7 +227,7 @@ public final class Scan {
                 .orElse(new double[] {1, 1, 1});
     }
 
-    /** The names of the channels: those of {@code dataset.json}, or else grey, R, G, B, CT or a numbered name. */
+    /** The names of the channels: those of {@code dataset.json}, or else grey, R, G, B, CT, PET or a numbered name. */
     public List<String> channelNames() {
         if (isSinglePicture()) {
             return channels.size() == 1 ? Modality.GREY : Modality.RGB;
@@ -231,7 +251,7 @@ public final class Scan {
             return Modality.parse(name + ":" + Modality.SOFT_TISSUE);
         }
         // A floating-point picture has lost its scale in decoding.
-        if (Modality.isQuantitative(name) && !isFloat && !channel.isConstant()) {
+        if ((channel.isPet() || Modality.isQuantitative(name)) && !isFloat && !channel.isConstant()) {
             return channel.ceiling() == 255 ? Modality.parse(name + ":none") : channel.fixed(name);
         }
         return Modality.parse(name + ":percentile");
@@ -265,13 +285,21 @@ public final class Scan {
 
     /** Whether the only channel has no name and is therefore called CT if it could be one. */
     private boolean isUnnamedCt() {
+        return onlyUnnamedChannel().filter(channel -> channel.isCt("")).isPresent();
+    }
+
+    private Optional<Channel> onlyUnnamedChannel() {
         int number = channels.firstKey();
         return channels.size() + constantChannels.size() == 1
-                && !files.channelNames().containsKey(number)
-                && channels.get(number).isCt("");
+                        && !files.channelNames().containsKey(number)
+                ? Optional.of(channels.get(number))
+                : Optional.empty();
     }
 
     private String nameOf(int number) {
+        if (onlyUnnamedChannel().filter(Channel::isPet).isPresent()) {
+            return "PET";
+        }
         return isUnnamedCt() ? "CT" : files.channelName(number);
     }
 
@@ -305,6 +333,11 @@ public final class Scan {
         }
         for (int c = 0; c < positions.length; c++) {
             if (positions[c] >= 0) {
+                if (run.dicomUnits() == DicomUnits.IGNORED
+                        && channels.get(numbers.get(positions[c])).isPet()) {
+                    throw new IllegalStateException(
+                            "The scan was converted to SUV, and not read with the run's settings");
+                }
                 requireUnit(
                         channels.get(numbers.get(positions[c])), run.channels().get(c), run.hasVolumes());
             }
@@ -314,7 +347,8 @@ public final class Scan {
 
     private void requireUnit(Channel channel, Modality wanted, boolean isVolumeRun) {
         if (wanted.isCt() && !channel.isCt("CT")) {
-            throw mismatch("has neither fat nor air, so it is not in Hounsfield units, as the run's channel " + wanted
+            throw mismatch((channel.mayBeCt() ? "has neither fat nor air" : "is MR or PET")
+                    + ", so it is not in Hounsfield units, as the run's channel " + wanted
                     + " requires. Use CT volumes in HU, or a run with --image-channels " + wanted.name()
                     + ":percentile");
         }
@@ -523,13 +557,32 @@ public final class Scan {
             float lowest,
             float highest,
             boolean hasAir,
-            boolean isColour) {
+            boolean isColour,
+            DeclaredUnit unit) {
 
-        /** Whether the values are Hounsfield units: fat confirms the name CT, and a name that leaves it open needs air. */
+        /** Whether the values are Hounsfield units: fat confirms a header or the name CT, and a name that leaves it open needs air. */
         boolean isCt(String name) {
-            return lowest < FAT_BELOW
-                    && (hasAir || window.high() < MAX_HOUNSFIELD)
-                    && (name.matches("(?i)CT(_\\d)?") || (hasAir && name.matches("(?i).*ct.*|channel\\d|")));
+            boolean isCalledCt = switch (unit) {
+                case DeclaredUnit.Hounsfield _ -> true;
+                case DeclaredUnit.Signal _, DeclaredUnit.Uptake _ -> false;
+                case DeclaredUnit.Undeclared _ ->
+                    name.matches("(?i)CT(_\\d)?") || (hasAir && name.matches("(?i).*ct.*|channel\\d|"));
+            };
+            return isCalledCt && lowest < FAT_BELOW && (hasAir || window.high() < MAX_HOUNSFIELD);
+        }
+
+        boolean mayBeCt() {
+            return switch (unit) {
+                case DeclaredUnit.Hounsfield _, DeclaredUnit.Undeclared _ -> true;
+                case DeclaredUnit.Signal _, DeclaredUnit.Uptake _ -> false;
+            };
+        }
+
+        boolean isPet() {
+            return switch (unit) {
+                case DeclaredUnit.Uptake _ -> true;
+                case DeclaredUnit.Hounsfield _, DeclaredUnit.Signal _, DeclaredUnit.Undeclared _ -> false;
+            };
         }
 
         boolean isConstant() {

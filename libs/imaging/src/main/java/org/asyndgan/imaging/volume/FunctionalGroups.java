@@ -26,8 +26,13 @@ final class FunctionalGroups {
 
     /** A group, such as {@link Tag#PLANE_POSITION}: the frame's own, or else the shared one. */
     Optional<DataSet> group(int frame, Tag group) {
-        Optional<DataSet> own = frame < frames.size() ? frames.get(frame).item(group) : Optional.empty();
-        return own.or(() -> shared.flatMap(groups -> groups.item(group)));
+        return items(frame, group).stream().findFirst();
+    }
+
+    /** Like {@link #group}, for one that may have several items. */
+    List<DataSet> items(int frame, Tag group) {
+        List<DataSet> own = frame < frames.size() ? frames.get(frame).items(group) : List.of();
+        return own.isEmpty() && shared.isPresent() ? shared.get().items(group) : own;
     }
 
     /** Finds an element that is in this group in an enhanced file. Returns the data set that has it, or else the file. */

@@ -17,8 +17,12 @@ record Rescaling(
     /** Padding is ignored for labels, which may have inherited it from their image. */
     static Rescaling of(DicomFile file, FunctionalGroups groups, int frame, Use use) {
         DataSet holder = groups.holder(frame, Tag.VALUE_TRANSFORMATION, Tag.SLOPE);
-        double slope = holder.decimal(Tag.SLOPE).orElse(1.0);
-        double intercept = holder.decimal(Tag.INTERCEPT).orElse(0.0);
+        Optional<DataSet> uptake =
+                DicomContent.modality(file).equals("PT") ? Suv.mapping(groups, frame) : Optional.empty();
+        double slope = uptake.map(mapping -> binary(mapping, Tag.REAL_VALUE_SLOPE))
+                .orElseGet(() -> holder.decimal(Tag.SLOPE).orElse(1.0));
+        double intercept = uptake.map(mapping -> binary(mapping, Tag.REAL_VALUE_INTERCEPT))
+                .orElseGet(() -> holder.decimal(Tag.INTERCEPT).orElse(0.0));
         if (slope == 0 || !Double.isFinite(slope) || !Double.isFinite(intercept)) {
             throw file.refused("it has an invalid rescale slope or intercept: " + slope + " and " + intercept);
         }
@@ -33,6 +37,10 @@ record Rescaling(
         int one = isSigned ? (short) padding : padding;
         int other = isSigned ? (short) limit : limit;
         return new Rescaling(slope, intercept, table, isSigned, Math.min(one, other), Math.max(one, other));
+    }
+
+    private static double binary(DataSet holder, Tag tag) {
+        return holder.bytes(tag).remaining() == Double.BYTES ? holder.bytes(tag).getDouble() : Double.NaN;
     }
 
     /** The largest quantisation error that the slope causes. */

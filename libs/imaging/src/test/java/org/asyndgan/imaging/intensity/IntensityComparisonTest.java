@@ -20,6 +20,7 @@ import org.asyndgan.imaging.intensity.SyntheticMedians.Median;
 import org.asyndgan.imaging.labels.ClassTable;
 import org.asyndgan.imaging.layout.SiteFolder;
 import org.asyndgan.imaging.scan.DatasetSettings;
+import org.asyndgan.imaging.scan.DicomUnits;
 import org.asyndgan.imaging.scan.Fit;
 import org.asyndgan.imaging.scan.IntensityCurve;
 import org.asyndgan.imaging.scan.IntensityMapping;
@@ -177,6 +178,7 @@ class IntensityComparisonTest {
                 OutlineDetail.COARSE,
                 false,
                 mapping,
-                Resampling.LINEAR);
+                Resampling.LINEAR,
+                DicomUnits.DECLARED);
     }
 }

@@ -18,6 +18,7 @@ import org.asyndgan.imaging.image.Resampling;
 import org.asyndgan.imaging.labels.ClassTable;
 import org.asyndgan.imaging.layout.SiteFolder;
 import org.asyndgan.imaging.scan.DatasetSettings;
+import org.asyndgan.imaging.scan.DicomUnits;
 import org.asyndgan.imaging.scan.Fit;
 import org.asyndgan.imaging.scan.IntensityMapping;
 import org.asyndgan.imaging.scan.Modality;
@@ -204,7 +205,8 @@ class BurnedInTextTest {
                 OutlineDetail.EXACT,
                 true,
                 IntensityMapping.PIECEWISE_LINEAR,
-                Resampling.LINEAR);
+                Resampling.LINEAR,
+                DicomUnits.DECLARED);
         SiteDataset data = Preparation.of(SiteFolder.open(site), new ClassTable(List.of(0, 1)), settings)
                 .onHeap();
         coverage = data.bodyCoverage();

@@ -37,6 +37,7 @@ import org.asyndgan.imaging.patients.Split;
 import org.asyndgan.imaging.problem.Warning;
 import org.asyndgan.imaging.problem.WarningCode;
 import org.asyndgan.imaging.scan.DatasetSettings;
+import org.asyndgan.imaging.scan.DicomUnits;
 import org.asyndgan.imaging.scan.Fit;
 import org.asyndgan.imaging.scan.IntensityMapping;
 import org.asyndgan.imaging.scan.Modality;
@@ -345,7 +346,8 @@ class VolumeSiteTest {
                 OutlineDetail.EXACT,
                 true,
                 IntensityMapping.PIECEWISE_LINEAR,
-                Resampling.LINEAR));
+                Resampling.LINEAR,
+                DicomUnits.DECLARED));
 
         assertThat(data.sample(1, 0).labels().histogram()).containsExactly(AREA - 144, 140, 4);
         assertThat(data.withoutBody().sample(1, 0).labels().histogram()).containsExactly(AREA - 4, 0, 4);

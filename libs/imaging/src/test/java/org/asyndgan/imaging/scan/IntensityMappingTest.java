@@ -98,7 +98,8 @@ class IntensityMappingTest {
                 OutlineDetail.COARSE,
                 false,
                 mapping,
-                Resampling.CUBIC);
+                Resampling.CUBIC,
+                DicomUnits.DECLARED);
         ScanFiles files =
                 ScanFiles.group(List.of(file), _ -> true, Map.of()).firstEntry().getValue();
         return Scan.read(files, Plane.NONE).normalized(settings, size).apply(0);

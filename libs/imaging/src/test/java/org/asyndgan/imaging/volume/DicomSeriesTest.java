@@ -216,7 +216,7 @@ class DicomSeriesTest {
         @Test
         void pixelsOfLosslessJpeg() throws IOException {
             image(1, 10)
-                    .compressed("1.2.840.10008.1.2.4.70", losslessJpeg())
+                    .compressed("1.2.840.10008.1.2.4.70", DicomExamples.losslessJpeg(16, 1, ""))
                     .whole(0x00280103, 0)
                     .write(images("a"));
             label(1, 1).write(labels("a"));
@@ -413,7 +413,7 @@ class DicomSeriesTest {
 
         @Test
         void whoseCompressedPixelsAreTruncated() throws IOException {
-            byte[] jpeg = losslessJpeg();
+            byte[] jpeg = DicomExamples.losslessJpeg(16, 1, "");
             Path file = image(1, 10)
                     .compressed("1.2.840.10008.1.2.4.70", Arrays.copyOf(jpeg, jpeg.length - 6))
                     .write(images("a"));
@@ -584,21 +584,6 @@ class DicomSeriesTest {
             assertThat(new String(in.readAllBytes(), StandardCharsets.ISO_8859_1))
                     .doesNotContain("Doe", "4711", "1.2.3");
         }
-    }
-
-    /**
-     * Six pixels of 16 bits as lossless JPEG (ITU-T T.81, annex H) with the first predictor: all are 2^15 but the
-     * second, which is one more. Differences are 0, 1, -1, 0, 0, 0; category 0 has the code 0 and category 1 the code
-     * 10.
-     */
-    private static byte[] losslessJpeg() {
-        String hex = "ffd8" //
-                + "ffc3000b10000200030101" + "1100" // 16 bits, 2 rows, 3 columns, one component
-                + "ffc40015" + "00" + "01010000000000000000000000000000" + "0001" //
-                + "ffda0008010100010000" //
-                // 0, 10 1, 10 0, 0, 0, 0, then ones to fill the byte: 01011000 00111111
-                + "583f" + "ffd9";
-        return java.util.HexFormat.of().parseHex(hex);
     }
 
     private String doNotFit(Path label, String difference) {

@@ -142,7 +142,7 @@ public record DatasetCopies(int images, int copies, Set<String> gaps, Path folde
         Set<String> cases(List<ScanFiles> cases, Map<String, String> copies) {
             Set<String> unsearched = new TreeSet<>();
             for (int i = 0; i < cases.size(); i++) {
-                if (!scan(Scan.read(cases.get(i), run.image().plane()), copies)) {
+                if (!scan(Scan.read(cases.get(i), run.image().reading()), copies)) {
                     unsearched.add(cases.get(i).name());
                 }
                 screen.progress("files, for " + site.site(), i + 1, cases.size(), "");

@@ -87,7 +87,7 @@ public record RealFolder(Path path) {
 
     private static Written writeCase(Path folder, Source source, RunSettings run) {
         LoadedCase loaded = LoadedCase.read(
-                source.site(), source.files(), source.labels(), run.image().plane());
+                source.site(), source.files(), source.labels(), run.image().reading());
         Scan scan = loaded.scan();
         LabelMap classes = loaded.classes(run.classTable());
         Unlabelled unlabelled = loaded.unlabelled(run.classTable());

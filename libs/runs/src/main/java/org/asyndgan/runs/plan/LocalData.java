@@ -28,6 +28,7 @@ import org.asyndgan.imaging.prepared.Preparation;
 import org.asyndgan.imaging.prepared.SiteDataset;
 import org.asyndgan.imaging.scan.DatasetSettings;
 import org.asyndgan.imaging.scan.Modality;
+import org.asyndgan.imaging.scan.ScanReading;
 import org.asyndgan.imaging.volume.Plane;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SiteId;
@@ -62,12 +63,12 @@ public final class LocalData {
      * @throws CodedException ADG-624 if it cannot be saved, ADG-711 if a file has changed, ADG-208 if there are no
      *     training or test images
      */
-    public static LocalData of(LocalSettings local, RunFolder run, Plane plane) {
+    public static LocalData of(LocalSettings local, RunFolder run, ScanReading reading) {
         var frozen = new RunData(run.data());
         if (Files.exists(frozen.path())) {
-            return inspect(local, plane, frozen.open());
+            return inspect(local, reading, frozen.open());
         }
-        LocalData found = inspect(local, plane, DatasetFolder.open(Path.of(local.data())));
+        LocalData found = inspect(local, reading, DatasetFolder.open(Path.of(local.data())));
         try {
             DatasetFolder listed = frozen.freeze(found.folder).with(LabelMapping.parse(local.labelMap()));
             return new LocalData(listed, found.summary, found.inspection);
@@ -78,12 +79,12 @@ public final class LocalData {
 
     /** Opens the data set of a run whose settings are saved. */
     public static LocalData of(RunFolder run) {
-        return of(run.local(), run, run.run().image().plane());
+        return of(run.local(), run, run.run().image().reading());
     }
 
-    private static LocalData inspect(LocalSettings local, Plane plane, DatasetFolder found) {
+    private static LocalData inspect(LocalSettings local, ScanReading reading, DatasetFolder found) {
         DatasetFolder folder = found.with(LabelMapping.parse(local.labelMap()));
-        DatasetSummary summary = DatasetSummary.of(folder, plane);
+        DatasetSummary summary = DatasetSummary.of(folder, reading);
         if (summary.cases(Split.TRAIN) == 0 || summary.cases(Split.TEST) == 0) {
             throw new CodedException(
                     ErrorCode.TOO_FEW_CASES,

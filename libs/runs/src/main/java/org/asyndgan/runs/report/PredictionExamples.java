@@ -108,7 +108,7 @@ public final class PredictionExamples {
         LabelReader labels = patient.site().labelReader();
         LoadedCase shown = patient.cases().stream()
                 .map(files -> LoadedCase.read(
-                        patient.site(), files, labels, run.image().plane()))
+                        patient.site(), files, labels, run.image().reading()))
                 .max(Comparator.comparingInt(
                         one -> one.label().size() - one.label().histogram()[0]))
                 .orElseThrow();

@@ -18,6 +18,7 @@ import org.asyndgan.imaging.inspect.DataProfile;
 import org.asyndgan.imaging.inspect.DatasetSummary;
 import org.asyndgan.imaging.inspect.SiteProfile;
 import org.asyndgan.imaging.layout.DatasetFolder;
+import org.asyndgan.imaging.scan.ScanReading;
 import org.asyndgan.imaging.volume.Plane;
 import org.asyndgan.networks.RunNetworks;
 import org.asyndgan.protocol.CouplingKind;
@@ -323,7 +324,7 @@ class RunPlannerTest {
     @Test
     void warnsIfTheBodyMasksMissMostOfTheImages(@TempDir Path runs) throws IOException {
         var local = new LocalSettings(writeStripes(runs.resolve("mercy")), List.of(), Scoring.ALL_REAL, Map.of());
-        LocalData data = LocalData.of(local, RunFolder.create(runs, "run"), Plane.NONE);
+        LocalData data = LocalData.of(local, RunFolder.create(runs, "run"), ScanReading.in(Plane.NONE));
 
         assertThat(data.warnings(RunSettings.DEFAULT.with("image.body", true), local))
                 .anyMatch(note -> note.contains("body masks of site mercy"));

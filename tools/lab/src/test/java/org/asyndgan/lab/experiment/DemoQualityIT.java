@@ -40,7 +40,7 @@ class DemoQualityIT {
         RunFolder folder = RunFolder.create(runs, "demo");
         var planner = new RunPlanner(Preset.QUICK, Map.of());
         var local = new LocalSettings("../../samples/nuclei", List.of(), Scoring.SYNTHETIC_ONLY, Map.of());
-        LocalData data = LocalData.of(local, folder, planner.requested().image().plane());
+        LocalData data = LocalData.of(local, folder, planner.requested().image().reading());
         RunSettings run = planner.plan(data.summary().profile());
         List<SiteFolder> sites = DatasetFolder.open(folder.data()).sites();
         List<SiteDataset> images = sites.stream()
