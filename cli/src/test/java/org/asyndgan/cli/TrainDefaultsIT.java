@@ -57,11 +57,12 @@ class TrainDefaultsIT {
         Path dataset = run.path().resolve("synthetic");
         assertThat(Files.getLastModifiedTime(dataset.resolve("dataset.json")))
                 .isLessThan(Files.getLastModifiedTime(run.stateOf("segmenter").resolve("network.safetensors")));
-        assertThat(dataset.resolve("README.md")).content().doesNotContain("Not evaluated");
+        assertThat(dataset.resolve("README.md")).content().doesNotContain("Not evaluated", "HD95");
         assertThat(String.join("\n", lines))
                 .containsSubsequence(
                         "The data set is written", "Median intensities", "MISMATCH", "Scoring the data set")
                 .doesNotContain("...", "| ---");
+        assertThat(run.path().resolve("patients.csv")).content().contains("HD95", ",real-all,");
         List<String> ending = lines.subList(lines.lastIndexOf("") + 1, lines.size());
         assertThat(ending).noneMatch(line -> line.contains("site's")).hasSizeLessThanOrEqualTo(15);
         assertThat(String.join("\n", ending))

@@ -49,6 +49,35 @@ class SchemasTest {
         }
     }
 
+    /** A site's approval covers these fields. Distances such as HD95, and the scores of a class or a patient, stay at the site. */
+    @Test
+    void aSiteRepliesWithNoScoreButTwoMeansOfDice() throws IOException {
+        assertThat(paths("", schemas(CURRENT).get("ReplyMessage")))
+                .containsExactly(
+                        ".round int",
+                        ".revision int",
+                        ".keptModel long",
+                        ".score.dice double",
+                        ".score.ownDice double",
+                        ".score.optimistic boolean",
+                        ".score.omitted array",
+                        ".update.patients int",
+                        ".update.weights bytes",
+                        ".sendsWeights boolean",
+                        ".leaves boolean",
+                        ".intensitiesMatch boolean");
+    }
+
+    private static Stream<String> paths(String path, Schema schema) {
+        return switch (schema.getType()) {
+            case RECORD ->
+                schema.getFields().stream().flatMap(field -> paths(path + "." + field.name(), field.schema()));
+            case UNION -> schema.getTypes().stream().flatMap(type -> paths(path, type));
+            case NULL -> Stream.of();
+            default -> Stream.of(path + " " + schema.getType().getName());
+        };
+    }
+
     @Test
     void aNewFieldWithoutADefaultIsFound() {
         Schema then = new Schema.Parser().parse("{'type':'record','name':'M','fields':[]}".replace('\'', '"'));

@@ -10,6 +10,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FileErrors;
@@ -35,14 +36,15 @@ import org.asyndgan.runs.plan.RunFolder;
 import org.asyndgan.runs.report.HealthyPatients;
 import org.asyndgan.runs.report.Html;
 import org.asyndgan.runs.report.IntensityTable;
+import org.asyndgan.runs.report.PatientTables;
 import org.asyndgan.runs.report.PredictionExamples;
 import org.asyndgan.runs.report.RunReport;
+import org.asyndgan.runs.report.ScoreTables;
 import org.asyndgan.runs.report.TypicalImages;
 import org.asyndgan.runtime.checkpoint.NetworkFile;
 import org.asyndgan.segmentation.evaluation.Comparison;
 import org.asyndgan.segmentation.evaluation.ExperimentSettings;
 import org.asyndgan.segmentation.evaluation.ResultFolder;
-import org.asyndgan.segmentation.evaluation.TextTable;
 import org.asyndgan.segmentation.evaluation.Utility;
 import org.asyndgan.segmentation.prediction.PictureScale;
 import org.asyndgan.unet.ModelFiles;
@@ -176,6 +178,7 @@ public final class EvaluateCommand implements Runnable {
                             pictures,
                             notes(settings),
                             screen);
+                    screen.note(writePatients(cache, settings, scores, UNetScore::name));
                 }
                 FolderTree.discard(cache.path().resolve(ModelFiles.NETWORK));
                 copies.requireNone();
@@ -212,9 +215,7 @@ public final class EvaluateCommand implements Runnable {
         List<String> lines = new ArrayList<>();
         lines.add("Dice on " + Utility.of(List.of(score)).patients() + " real test patients: "
                 + Utility.diceOf(TrainingSet.FINAL, List.of(score)).text(3));
-        score.score()
-                .classes()
-                .forEach((name, one) -> lines.add("  " + name + ": " + TextTable.decimal(one.dice(), 3)));
+        new ScoreTables(List.of(score)).lines().forEach(line -> lines.add("  " + line));
         List<String> leftOut = settings.data().sites().stream()
                 .flatMap(site -> site.cases().stream())
                 .filter(files -> files.split() != Split.TEST)
@@ -225,10 +226,20 @@ public final class EvaluateCommand implements Runnable {
                     + leftOut.size() + " cases (" + Listing.some(leftOut)
                     + "). If they are other patients with the same names, rename them.");
         }
-        lines.add("Each patient's scores are in " + results.path().resolve(SCORES_FILE));
+        lines.add(writePatients(results, settings, List.of(score), _ -> String.valueOf(model.getFileName())));
         new HealthyPatients(List.of(score)).summary().ifPresent(lines::add);
         lines.add(notes(settings));
         screen.result(lines);
+    }
+
+    /** Writes the table into the results, which {@code erase} removes, and returns the line that says so. */
+    private static String writePatients(
+            ResultFolder results,
+            ExperimentSettings settings,
+            List<UNetScore> scores,
+            Function<UNetScore, String> nameOf) {
+        String table = new PatientTables(settings.data().sites()).csv(scores, nameOf);
+        return "Each patient's scores are in " + results.writeText(PatientTables.FILE, table);
     }
 
     /** Fails with ADG-623 if the folder has results for other data or settings. */
@@ -317,6 +328,7 @@ public final class EvaluateCommand implements Runnable {
         report.writeTo(folder, predictions, pictures + Html.note(notes));
         screen.stage("The report is " + folder.report());
         report.utility().markdown().lines().forEach(screen::note);
+        new ScoreTables(report.scores()).lines().forEach(screen::note);
         screen.note(report.verdict());
         var healthy = new HealthyPatients(report.scores());
         healthy.summary()

@@ -37,6 +37,7 @@ import org.asyndgan.runs.plan.LocalData;
 import org.asyndgan.runs.plan.RunFolder;
 import org.asyndgan.runs.plan.Scoring;
 import org.asyndgan.runs.report.IntensityTable;
+import org.asyndgan.runs.report.ScoreTables;
 import org.asyndgan.runtime.StopSignal;
 import org.asyndgan.runtime.checkpoint.SnapshotFolder;
 import org.asyndgan.runtime.setting.WorkerArguments;
@@ -328,6 +329,11 @@ public final class LocalRun {
         RoundResult rounds = siteResults(intensities);
         sites.forEach(site -> site.totals().ifPresent(screen::note));
         rounds.results().forEach(screen::note);
+        new ScoreTables(scores.stream()
+                        .filter(score -> !score.trainedOn().kind().isPerSite())
+                        .toList())
+                .lines()
+                .forEach(screen::note);
         dataset.current().addResults(samples, run, scores, rounds.validation(), Optional.of(copies.description()));
         List<String> alarms = new ArrayList<>(copies.alarms());
         sites.forEach(site -> alarms.addAll(site.modelWarnings()));

@@ -5,17 +5,20 @@ import java.util.ArrayList;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.Function;
 import org.asyndgan.imaging.labels.LabelMapping;
 import org.asyndgan.runs.dataset.SyntheticFolder;
 import org.asyndgan.runs.plan.RunFolder;
 import org.asyndgan.runs.report.HealthyPatients;
+import org.asyndgan.runs.report.ScoreColumns;
 import org.asyndgan.segmentation.evaluation.TextTable;
 import org.asyndgan.segmentation.evaluation.Utility;
 import org.asyndgan.unet.TrainingSet;
 import org.asyndgan.unet.TrainingSet.Kind;
 import org.asyndgan.unet.UNetScore;
 import org.asyndgan.unet.dice.Estimate;
+import org.asyndgan.unet.dice.SurfaceScore;
 
 /**
  * What a local run prints last, in about 15 lines: the scores, the files, and what to try next.
@@ -28,7 +31,7 @@ public record RunOutcome(RunFolder folder, List<UNetScore> scores, int warnings,
 
     /** Returns the lines, with a last suggestion that suits the command. */
     List<String> lines(boolean isDemo) {
-        List<String> lines = new ArrayList<>(dice());
+        List<String> lines = new ArrayList<>(scoreLines());
         new HealthyPatients(scores).summary().ifPresent(lines::add);
         if (warnings > 0) {
             lines.add("Read the " + (warnings == 1 ? "warning" : warnings + " warnings")
@@ -75,27 +78,33 @@ public record RunOutcome(RunFolder folder, List<UNetScore> scores, int warnings,
         return " --label-map " + (mapping.sites().isEmpty() ? mapping : "RULES_OF_THAT_SITE");
     }
 
-    private List<String> dice() {
+    private List<String> scoreLines() {
         Utility utility = Utility.of(scores);
         List<String> lines = new ArrayList<>();
-        lines.add("Dice score (overlap with the true masks, 1 is perfect) on " + utility.patients() + " real test "
-                + (utility.patients() == 1 ? "patient," : "patients,"));
-        lines.add("of a U-Net trained on");
-        for (Utility.Overall one : utility.overall()) {
-            if (one.name().equals(TrainingSet.FINAL.name())) {
-                lines.add(
-                        row("synthetic, then FedAvg", withInterval(one.dice()) + ": the final model, with more steps"));
-            } else {
-                boolean isSynthetic = one.name().equals(TrainingSet.ASYNDGAN.name());
-                lines.add(row(isSynthetic ? "synthetic images only" : "all real images", withInterval(one.dice())));
+        lines.add(
+                "Scores on " + utility.patients() + " real test " + (utility.patients() == 1 ? "patient." : "patients.")
+                        + " Dice is the overlap (1 is perfect), and HD95 the outline's error.");
+        lines.add(columns(
+                "U-Net trained on",
+                "Dice (95 % interval)",
+                "surface Dice",
+                ScoreColumns.of(scores).hd95Header(),
+                ""));
+        for (UNetScore uNet : scores) {
+            if (uNet.trainedOn().equals(TrainingSet.FINAL)) {
+                lines.add(scoreRow("synthetic, then FedAvg", uNet, "the final model, more steps"));
+            } else if (!uNet.trainedOn().kind().isPerSite()) {
+                boolean isSynthetic = uNet.trainedOn().equals(TrainingSet.ASYNDGAN);
+                lines.add(scoreRow(isSynthetic ? "synthetic images only" : "all real images", uNet, ""));
             }
         }
-        DoubleSummaryStatistics single = scores.stream()
+        List<UNetScore> own = scores.stream()
                 .filter(score -> score.trainedOn().kind() == Kind.OWN)
-                .mapToDouble(UNetScore::dice)
-                .summaryStatistics();
+                .toList();
+        DoubleSummaryStatistics single =
+                own.stream().mapToDouble(UNetScore::dice).summaryStatistics();
         if (single.getCount() == 1) {
-            lines.add(row("the site's real images", decimal(single.getMin())));
+            lines.add(scoreRow("the site's real images", own.getFirst(), ""));
         } else if (single.getCount() > 1) {
             lines.add(row(
                     "one site's real images",
@@ -122,9 +131,19 @@ public record RunOutcome(RunFolder folder, List<UNetScore> scores, int warnings,
         return decimal(sites.stream().map(dice).mapToDouble(Estimate::value).sum() / sites.size());
     }
 
-    private static String withInterval(Estimate dice) {
-        String interval = " (95 % interval " + decimal(dice.low()) + " to " + decimal(dice.high()) + ")";
-        return decimal(dice.value()) + (Double.isNaN(dice.low()) ? "" : interval);
+    private String scoreRow(String name, UNetScore uNet, String remark) {
+        Optional<SurfaceScore> surface = uNet.score().surface();
+        return columns(
+                name,
+                Utility.diceOf(uNet.trainedOn(), scores).text(3),
+                ScoreColumns.surfaceDice(surface),
+                ScoreColumns.hd95(surface),
+                remark);
+    }
+
+    private static String columns(String name, String dice, String surfaceDice, String hd95, String remark) {
+        return row(name, String.format(Locale.ROOT, "%-24s%-14s%-7s%s", dice, surfaceDice, hd95, remark))
+                .stripTrailing();
     }
 
     private static String decimal(double dice) {

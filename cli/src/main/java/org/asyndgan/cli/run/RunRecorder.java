@@ -17,6 +17,7 @@ import org.asyndgan.runs.plan.LocalData;
 import org.asyndgan.runs.plan.RunFolder;
 import org.asyndgan.runs.report.Html;
 import org.asyndgan.runs.report.IntensityTable;
+import org.asyndgan.runs.report.PatientTables;
 import org.asyndgan.runs.report.RunReport;
 import org.asyndgan.runs.report.SiteExamples;
 import org.asyndgan.segmentation.algorithm.RoundResult;
@@ -119,6 +120,7 @@ final class RunRecorder implements RunEvent.Listener {
         String copyCheck = Html.note("In the copy check, a site looks for its real images among the synthetic ones"
                 + " that it receives during training. "
                 + samples.first().origin().copyCheck());
+        folder.write(PatientTables.FILE, new PatientTables(data.folder().sites()).csv(scores, UNetScore::name));
         report.writeTo(
                 folder, report.predictions(folder.path(), run, data.folder().sites()), pictures + copyCheck);
         return report;

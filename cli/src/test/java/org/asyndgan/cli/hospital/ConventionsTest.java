@@ -299,7 +299,8 @@ class ConventionsTest {
         String[] score = {"evaluate", "--weights=" + centre, "--data=" + site(), "--out=" + folder.resolve("out")};
         assertThat(printed(score))
                 .containsPattern("Dice on 7 real test patients: 0.9")
-                .contains("spleen: 0.");
+                .contains("HD95 in mm")
+                .containsPattern("spleen +0\\.");
 
         printed(predict(centre, site().resolve("images/c0.nii")));
         Files.delete(site().resolve("labels/c0.nii"));
@@ -309,7 +310,7 @@ class ConventionsTest {
         assertThat(printed(evaluate()))
                 .contains("1 cases are skipped (c0)", "Dice on 2 real test patients", "another role: 1 cases (c3)");
         assertThat(folder.resolve("out/results").toFile().list())
-                .contains("scores.json")
+                .contains("scores.json", "patients.csv")
                 .doesNotContain("unets");
     }
 

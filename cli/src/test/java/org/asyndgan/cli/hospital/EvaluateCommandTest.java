@@ -35,6 +35,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 class EvaluateCommandTest {
 
@@ -243,6 +245,43 @@ class EvaluateCommandTest {
                 .isEqualTo(PosixFilePermissions.fromString("rw-------"));
         assertThat(TinyTraining.refused(evaluate(TestSamples.export(root.resolve("other"), RUN, 4))))
                 .contains("ADG-623", "synthetic was");
+    }
+
+    @Test
+    void namesThePatientsOnlyInTheReportsPageAndAmongTheResults() throws IOException {
+        TinyTraining.in(root);
+        Files.writeString(
+                root.resolve("data/mercy/manifest.csv"),
+                "file,patient,split\n0,Jane Doe,test\n1,,train\n2,,train\n3,,train\n4,,train\n5,,train\n");
+
+        String printed = String.join("\n", TinyTraining.printedBy(evaluate(TestSamples.export(root, RUN, 3))));
+
+        assertThat(printed).contains("HD95 in pixels", "without a spacing").doesNotContain("Jane");
+        assertThat(root.resolve("out/results/patients.csv")).content().contains("mercy,Jane Doe,both-mercy,255,");
+        assertThat(root.resolve("out/report.html")).content().contains(">Jane Doe</td>");
+        assertThat(root.resolve("out/report.json")).content().contains("hd95").doesNotContain("Jane");
+        assertThat(root.resolve("out/utility.csv")).content().doesNotContain("Jane");
+    }
+
+    @Test
+    void addsTheDistancesToScoresThatWereStoredWithoutThem() throws IOException {
+        TinyTraining.in(root);
+        String[] command = evaluate(TestSamples.export(root, RUN, 3));
+        TinyTraining.succeed(command);
+        Path table = root.resolve("out/results/patients.csv");
+        String expected = Files.readString(table);
+        Path stored = root.resolve("out/results/unets/synthetic-seed1.json");
+        JsonNode score = Json.MAPPER.readTree(stored.toFile());
+        while (score.findParent("surface") instanceof ObjectNode parent) {
+            parent.remove("surface");
+        }
+        Files.writeString(stored, score.toString());
+        Files.delete(table);
+
+        TinyTraining.succeed(command);
+
+        assertThat(table).content().isEqualTo(expected).containsPattern("synthetic,255,.*,pixels,2,");
+        assertThat(stored).content().isEqualTo(score.toString());
     }
 
     @Test

@@ -9,8 +9,10 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.ToDoubleFunction;
+import org.asyndgan.imaging.image.VoxelCentres.LengthUnit;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.runs.dataset.TestSamples;
 import org.asyndgan.runs.plan.LocalSettings;
@@ -21,6 +23,7 @@ import org.asyndgan.unet.TrainingSet.Kind;
 import org.asyndgan.unet.UNetScore;
 import org.asyndgan.unet.dice.ConfusionMatrix;
 import org.asyndgan.unet.dice.PatientScore;
+import org.asyndgan.unet.dice.SurfaceScore;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -45,7 +48,8 @@ class RunOutcomeTest {
         assertThat(String.join("\n", lines))
                 .containsSubsequence(
                         "20 real test patients",
-                        "synthetic images only   0.800 (95 % interval 0.800 to 0.800)",
+                        "Dice (95 % interval)    surface Dice  HD95 in mm",
+                        "synthetic images only   0.800 (0.800 to 0.800)  0.900         12.5",
                         "all real images         0.850",
                         "one site's real images  0.300 to 0.450",
                         "own patients, its real images give 0.900 on average, and the synthetic ones 0.800",
@@ -71,7 +75,9 @@ class RunOutcomeTest {
         var with = new RunOutcome(DEMO, List.of(synthetic, uNet(TrainingSet.FINAL, _ -> 0.8)), 0, /* isPoor= */ false);
 
         assertThat(without.lines(/* isDemo= */ true)).anyMatch(line -> line.endsWith("runs/demo/synthetic \\"));
-        assertThat(with.lines(/* isDemo= */ true)).anyMatch(line -> line.endsWith("--weights runs/demo \\"));
+        assertThat(with.lines(/* isDemo= */ true))
+                .anyMatch(line -> line.endsWith("--weights runs/demo \\"))
+                .allMatch(line -> line.length() <= 100);
     }
 
     @Test
@@ -117,7 +123,8 @@ class RunOutcomeTest {
         for (String site : SITES) {
             long hits = Math.round(1000 * diceAtSite.applyAsDouble(site));
             var pixels = new ConfusionMatrix(hits, 1000 - hits, 1000 - hits, 9000);
-            var result = new PatientScore.Result(pixels);
+            var result = new PatientScore.Result(
+                    pixels, Optional.of(new SurfaceScore(0.9, 12.5, LengthUnit.MILLIMETRES, 0, 0)));
             patients.put(site, Collections.nCopies(5, new PatientScore(Map.of("255", result), 1)));
         }
         return UNetScore.of(trainedOn, 96, patients);

@@ -1,5 +1,6 @@
 package org.asyndgan.unet;
 
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,11 +14,16 @@ import org.asyndgan.base.Parallel;
 import org.asyndgan.base.Pool;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.image.Unlabelled;
+import org.asyndgan.imaging.image.VoxelCentres;
+import org.asyndgan.imaging.image.VoxelCentres.LengthUnit;
 import org.asyndgan.imaging.labels.ClassTable;
 import org.asyndgan.imaging.labels.LabelReader;
 import org.asyndgan.imaging.layout.SiteFolder;
+import org.asyndgan.imaging.patients.CaseFiles;
 import org.asyndgan.imaging.patients.Split;
 import org.asyndgan.imaging.prepared.LoadedCase;
+import org.asyndgan.imaging.scan.Scan;
+import org.asyndgan.imaging.volume.Slices;
 import org.asyndgan.networks.RunNetworks;
 import org.asyndgan.nn.network.Network;
 import org.asyndgan.nn.network.Parameters;
@@ -53,11 +59,13 @@ public record TestSet(RunSettings run, List<SiteFolder> sites) {
 
     /** Scores copies of a network against the label files, on their own grid and per patient. */
     UNetScore score(TrainingSet trainedOn, int samples, Supplier<Network> opener) {
-        record Predicted(LabelMap truth, Unlabelled unlabelled, LabelMap found) {}
         Map<String, List<PatientScore>> bySite = new TreeMap<>();
+        boolean areVolumes = sites.stream()
+                .flatMap(site -> site.cases(Split.TEST).stream())
+                .allMatch(files -> files.scan().isVolume());
         try (var networks = new Pool<>(opener, Network::close)) {
             for (SiteFolder site : sites) {
-                SegmentationScorer alone = scorer(run);
+                var patients = new SitePatients(run, site.cases(Split.TEST));
                 LabelReader labels = site.labelReader();
                 Parallel.forEach(
                         "test cases of " + site.name(),
@@ -69,15 +77,29 @@ public record TestSet(RunSettings run, List<SiteFolder> sites) {
                             return new Predicted(
                                     loaded.classes(run.classTable()),
                                     loaded.unlabelled(run.classTable()),
-                                    networks.use(network -> new Segmenter(run, network).predict(loaded.scan())));
+                                    networks.use(network -> new Segmenter(run, network).predict(loaded.scan())),
+                                    gridOf(loaded.scan(), areVolumes));
                         },
-                        (files, one) -> alone.add(files.group(), one.truth(), one.unlabelled(), one.found()));
+                        (files, one) -> patients.add(files, one));
                 if (!site.cases(Split.TEST).isEmpty()) {
-                    bySite.put(site.name(), alone.patients());
+                    bySite.put(site.name(), patients.scores());
                 }
             }
         }
         return UNetScore.of(trainedOn, samples, bySite);
+    }
+
+    /** One picture among the test cases puts all of them into pixels, because a mean needs one unit. */
+    private static VoxelCentres gridOf(Scan scan, boolean areVolumes) {
+        if (!areVolumes) {
+            return VoxelCentres.inPixels(scan.slices(), scan.height(), scan.width());
+        }
+        Slices volume = scan.volume().orElseThrow();
+        return new VoxelCentres(
+                VoxelCentres.evenly(volume.count(), volume.sliceSpacing()),
+                VoxelCentres.evenly(volume.height(), volume.rowSpacing()),
+                VoxelCentres.evenly(volume.width(), volume.columnSpacing()),
+                LengthUnit.MILLIMETRES);
     }
 
     /** Returns a scorer for the run's classes, its regions, and {@link #FOREGROUND} unless a region equals that. */
@@ -95,5 +117,35 @@ public record TestSet(RunSettings run, List<SiteFolder> sites) {
             targets.putIfAbsent(FOREGROUND, foreground);
         }
         return new SegmentationScorer(targets, classes);
+    }
+
+    private record Predicted(LabelMap truth, Unlabelled unlabelled, LabelMap found, VoxelCentres grid) {}
+
+    /** Scores each patient as soon as their last case is in, so that the distances of a whole site are never held. */
+    private static final class SitePatients {
+
+        private final RunSettings run;
+        private final Map<String, CaseFiles> lastCases = new LinkedHashMap<>();
+        private final Map<String, SegmentationScorer> open = new HashMap<>();
+        private final Map<String, PatientScore> finished = new HashMap<>();
+
+        SitePatients(RunSettings run, List<CaseFiles> cases) {
+            this.run = run;
+            cases.forEach(files -> lastCases.put(files.group(), files));
+        }
+
+        void add(CaseFiles files, Predicted one) {
+            String patient = files.group();
+            open.computeIfAbsent(patient, _ -> scorer(run))
+                    .add(patient, one.truth(), one.unlabelled(), one.found(), one.grid());
+            if (files.equals(lastCases.get(patient))) {
+                finished.put(patient, open.remove(patient).patients().getFirst());
+            }
+        }
+
+        /** In the order of the patients' first cases. */
+        List<PatientScore> scores() {
+            return lastCases.keySet().stream().map(finished::get).toList();
+        }
     }
 }

@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
@@ -12,14 +15,18 @@ import java.util.Map;
 import java.util.function.IntBinaryOperator;
 import org.asyndgan.fixture.LinearNetwork;
 import org.asyndgan.fixture.TinySites;
+import org.asyndgan.imaging.image.VoxelCentres.LengthUnit;
 import org.asyndgan.imaging.layout.DatasetFolder;
 import org.asyndgan.imaging.layout.SiteFolder;
 import org.asyndgan.imaging.patients.HeldOut;
 import org.asyndgan.imaging.prepared.Preparation;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.unet.dice.SegmentationScore;
+import org.asyndgan.unet.dice.SurfaceScore;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class TestSetTest {
 
@@ -44,6 +51,35 @@ class TestSetTest {
         // 2 / (1 + 2) and 0.
         assertThat(found.sites().get("north").dice()).isCloseTo(1.0 / 3, within(1e-12));
         assertThat(found.dice()).isCloseTo(5.0 / 9, within(1e-12));
+    }
+
+    @Test
+    void measuresPicturesInPixelsAndKeepsThePatientsInTheOrderOfTheirFirstCases() throws IOException {
+        write("mercy", "a", 8, 8, rows(0, 1), rows(3, 4));
+        write("mercy", "b", 8, 8, rows(0, 1), rows(1, 2));
+        write("mercy", "c", 8, 8, rows(0, 1), rows(0, 1));
+        Files.writeString(root.resolve("mercy/manifest.csv"), "file,patient,split\na,p,test\nb,q,test\nc,p,test\n");
+
+        assertThat(score(RUN).patients().get("mercy"))
+                .extracting(patient -> patient.surface().orElseThrow())
+                .containsExactly(
+                        new SurfaceScore(0.5, 3, LengthUnit.PIXELS, 0, 0),
+                        new SurfaceScore(1, 1, LengthUnit.PIXELS, 0, 0));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 0, 0, 5", "0, 1, 0, 1.5", "0, 0, 1, 0.5"})
+    void measuresVolumesInMillimetresAlongEachAxis(int slices, int rows, int columns, double hd95) throws IOException {
+        writeBlock("mercy/images/a.nrrd", 0, 0, 0);
+        writeBlock("mercy/labels/a.nrrd", slices, rows, columns);
+
+        SurfaceScore found = score(RUN.with(Map.of("image.size", 24, "image.channels", List.of("channel0:percentile"))))
+                .score()
+                .surface()
+                .orElseThrow();
+
+        assertThat(found.hd95()).isEqualTo(hd95);
+        assertThat(found.unit()).isEqualTo(LengthUnit.MILLIMETRES);
     }
 
     @Test
@@ -129,6 +165,29 @@ class TestSetTest {
         weights[1] = 1;
         return new TestSet(run.with("segmentation.depth", 1), sites())
                 .score(TrainingSet.ASYNDGAN, 7, () -> new LinearNetwork(1, weights.length, weights));
+    }
+
+    /** Writes 4 x 8 x 8 voxels of 5 x 1.5 x 0.5 mm, with a block of 2 x 4 x 4 that is shifted by so many voxels. */
+    private void writeBlock(String file, int slices, int rows, int columns) throws IOException {
+        var bytes = new ByteArrayOutputStream();
+        bytes.writeBytes("""
+                NRRD0004
+                type: uchar
+                dimension: 3
+                space: LPS
+                encoding: raw
+                sizes: 8 8 4
+                space directions: (0.5,0,0) (0,1.5,0) (0,0,5)
+
+                """.getBytes(StandardCharsets.US_ASCII));
+        for (int p = 0; p < 4 * 64; p++) {
+            boolean isInside = Math.floorDiv(p / 64 - slices, 2) == 0
+                    && Math.floorDiv(p / 8 % 8 - 2 - rows, 4) == 0
+                    && Math.floorDiv(p % 8 - 2 - columns, 4) == 0;
+            bytes.write(isInside ? 255 : 0);
+        }
+        Files.createDirectories(root.resolve(file).getParent());
+        Files.write(root.resolve(file), bytes.toByteArray());
     }
 
     private List<SiteFolder> sites() {

@@ -142,8 +142,18 @@ public final class Comparison {
     }
 
     /** Returns the score of a set from the folder, or else computes and stores it. */
-    public UNetScore cached(TrainingSet set, Supplier<UNetScore> training) {
-        return folder.computeIfAbsent(fileOf(set, ".json"), UNetScore.class, training);
+    private UNetScore cached(TrainingSet set, Supplier<UNetScore> training) {
+        UNetScore stored = folder.computeIfAbsent(fileOf(set, ".json"), UNetScore.class, training);
+        return stored.score().surface().isPresent() ? stored : withDistances(stored);
+    }
+
+    /** Scores the stored network again, without training. If it cannot be read, the score stays without distances. */
+    private UNetScore withDistances(UNetScore stored) {
+        try {
+            return test.score(stored.trainedOn(), stored.samples(), NetworkFile.read(networkFile(stored.trainedOn())));
+        } catch (IOException _) {
+            return stored;
+        }
     }
 
     private <T> T train(

@@ -45,6 +45,15 @@ public record TextTable(List<String> header, List<List<String>> rows) {
                 .collect(Collectors.joining());
     }
 
+    /** Renders the table as plain lines for a console, with aligned columns. */
+    public List<String> aligned() {
+        return lines().map(row -> IntStream.range(0, row.size())
+                        .mapToObj(column -> String.format("%-" + width(column) + "s", row.get(column)))
+                        .collect(Collectors.joining("  "))
+                        .stripTrailing())
+                .toList();
+    }
+
     private int width(int column) {
         return lines().mapToInt(row -> row.get(column).length()).reduce(3, Math::max);
     }

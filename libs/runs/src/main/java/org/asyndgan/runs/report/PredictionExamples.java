@@ -5,11 +5,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
@@ -21,8 +19,6 @@ import org.asyndgan.imaging.image.Resize;
 import org.asyndgan.imaging.labels.LabelReader;
 import org.asyndgan.imaging.layout.SiteFolder;
 import org.asyndgan.imaging.output.PngFile;
-import org.asyndgan.imaging.patients.CaseFiles;
-import org.asyndgan.imaging.patients.Split;
 import org.asyndgan.imaging.prepared.LoadedCase;
 import org.asyndgan.imaging.scan.DatasetSettings;
 import org.asyndgan.imaging.scan.Modality;
@@ -35,7 +31,6 @@ import org.asyndgan.runtime.checkpoint.NetworkFile;
 import org.asyndgan.segmentation.evaluation.TextTable;
 import org.asyndgan.unet.Segmenter;
 import org.asyndgan.unet.UNetScore;
-import org.asyndgan.unet.dice.PatientScore;
 
 /** Shows a U-Net's result for its best, median and worst test patient, with the true and the predicted outlines. */
 public final class PredictionExamples {
@@ -54,7 +49,7 @@ public final class PredictionExamples {
     }
 
     /**
-     * Renders the examples, which are real images.
+     * Renders the examples, which are real images, and the scores of all test patients.
      *
      * @param score that of these weights on the test cases of these sites
      * @throws CodedException ADG-626 if the weights cannot be read
@@ -72,7 +67,8 @@ public final class PredictionExamples {
                                     ? ", in the channel " + view(run).name()
                                     : "")
                             + ".")
-                    + "<div class=\"predictions\">" + String.join("\n", figures) + "</div>";
+                    + "<div class=\"predictions\">" + String.join("\n", figures) + "</div>"
+                    + new PatientTables(sites).html(score);
         } catch (IOException e) {
             throw new CodedException(
                     ErrorCode.WEIGHTS_INVALID,
@@ -82,20 +78,11 @@ public final class PredictionExamples {
         }
     }
 
-    /** A score lists each site's patients in the order of their first test cases. */
-    private static Map<Patient, String> chosen(UNetScore score, List<SiteFolder> sites) {
-        List<Patient> ranked = new ArrayList<>();
-        for (SiteFolder site : sites) {
-            Iterator<PatientScore> scores =
-                    score.patients().getOrDefault(site.name(), List.of()).iterator();
-            site.cases(Split.TEST).stream()
-                    .collect(Collectors.groupingBy(CaseFiles::group, LinkedHashMap::new, Collectors.toList()))
-                    .values()
-                    .forEach(cases -> ranked.add(new Patient(site, cases, scores.next())));
-        }
+    private static Map<ScoredPatient, String> chosen(UNetScore score, List<SiteFolder> sites) {
+        List<ScoredPatient> ranked = new ArrayList<>(ScoredPatient.allOf(score, sites));
         ranked.removeIf(patient -> !patient.score().hasGroundTruth());
         ranked.sort(Comparator.comparingDouble(patient -> -patient.score().dice()));
-        Map<Patient, String> chosen = new LinkedHashMap<>();
+        Map<ScoredPatient, String> chosen = new LinkedHashMap<>();
         if (!ranked.isEmpty()) {
             chosen.put(ranked.get(0), "Best");
             chosen.put(ranked.get(ranked.size() / 2), "Median");
@@ -104,7 +91,7 @@ public final class PredictionExamples {
         return chosen;
     }
 
-    private String figure(String rank, Patient patient) {
+    private String figure(String rank, ScoredPatient patient) {
         LabelReader labels = patient.site().labelReader();
         LoadedCase shown = patient.cases().stream()
                 .map(files -> LoadedCase.read(
@@ -128,6 +115,11 @@ public final class PredictionExamples {
                 size.of(segmenter.slicesOf(scan, part -> {}).get(z)));
         return Html.figure(
                 rank + ": Dice " + TextTable.decimal(patient.score().dice(), 2) + ", "
+                        + patient.score()
+                                .surface()
+                                .map(one -> "HD95 " + TextTable.decimal(one.hd95(), 1) + " "
+                                        + one.unit().symbol() + ", ")
+                                .orElse("")
                         + patient.site().name() + ", " + shown.file().name(),
                 Picture.element(png, "prediction"));
     }
@@ -162,6 +154,4 @@ public final class PredictionExamples {
                 || (p % width > 0 && mask.at(p - 1) != own)
                 || (p % width < width - 1 && mask.at(p + 1) != own);
     }
-
-    private record Patient(SiteFolder site, List<CaseFiles> cases, PatientScore score) {}
 }

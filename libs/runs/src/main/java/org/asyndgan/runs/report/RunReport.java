@@ -12,7 +12,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.format.Json;
@@ -20,9 +19,7 @@ import org.asyndgan.imaging.layout.SiteFolder;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.runs.dataset.Versions;
 import org.asyndgan.runs.plan.RunFolder;
-import org.asyndgan.runtime.page.ClassColours;
 import org.asyndgan.segmentation.algorithm.RoundResult;
-import org.asyndgan.segmentation.evaluation.TextTable;
 import org.asyndgan.segmentation.evaluation.Utility;
 import org.asyndgan.unet.ModelFiles;
 import org.asyndgan.unet.TrainingSet;
@@ -50,11 +47,6 @@ public record RunReport(
             + " well its result overlaps the true mask, from 0 (not at all) to 1 (perfectly). A site is one hospital."
             + " Test patients are kept out of training; an image without a patient id counts as one patient."
             + " A difference is called clear, however small it is, if its 95 % interval excludes 0.";
-
-    private static final String SCORE_LEGEND = "Each row is the same U-Net with different training data, scored on the"
-            + " real test patients of all sites. A final model has taken more steps than the others, also on real images."
-            + " In brackets is the 95 % interval, if there are enough patients. A dash marks a class that appears in no"
-            + " test image. The mean leaves out such classes, and regions that join several classes.";
 
     private static final ObjectMapper JSON = Json.MAPPER
             .rebuild()
@@ -123,11 +115,12 @@ public record RunReport(
         var healthy = new HealthyPatients(scores);
         healthy.summary().ifPresent(text -> page.add(Html.note(text) + Html.table(healthy.table())));
         page.add(Html.note(TERMS));
-        page.add(Html.paragraph("private", "This page shows real images. Do not publish it with the data set."));
+        page.add(Html.paragraph(
+                "private", "This page shows real images and names patients. Do not publish it with the data set."));
         page.add(Html.heading("Predictions for test patients") + predictions);
         page.add(Html.heading("What the synthetic data set is worth"));
         page.add(Html.verdict(utility.verdict()));
-        page.add(Html.table(diceTable(scores)) + Html.note(SCORE_LEGEND));
+        page.add(new ScoreTables(scores).html());
         rounds.results().forEach(result -> page.add(Html.note(result)));
         page.add(Html.heading("Real and synthetic images") + pictures);
         if (!utility.sites().isEmpty()) {
@@ -137,24 +130,6 @@ public record RunReport(
                     Html.note(utility.legend())));
         }
         return Html.page("AsynDGAN run " + run, page);
-    }
-
-    /** Returns one row per U-Net, with its mean Dice and, if there are several classes, that of each. */
-    public static TextTable diceTable(List<UNetScore> scores) {
-        Set<String> all = scores.get(0).score().classes().keySet();
-        Set<String> classes = all.size() > 1 ? all : Set.of();
-        List<String> header = new ArrayList<>(List.of("U-Net trained on", "Dice"));
-        classes.forEach(name -> header.add("Dice of " + ClassColours.displayName(name)));
-        List<List<String>> rows = new ArrayList<>();
-        for (UNetScore uNet : scores) {
-            TrainingSet set = uNet.trainedOn();
-            List<String> row = new ArrayList<>(
-                    List.of(set.label(), Utility.diceOf(set, scores).text(3)));
-            classes.forEach(name ->
-                    row.add(TextTable.decimal(uNet.score().of(List.of(name)).dice(), 3)));
-            rows.add(row);
-        }
-        return new TextTable(header, rows);
     }
 
     /** Renders predictions of the final model in a run's folder or, without one, of its synthetic U-Net. */

@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.format.Json;
 import org.asyndgan.protocol.SiteScore;
@@ -100,7 +101,7 @@ class RunReportTest {
                         "<p class=\"alarm\">A class is &lt;lost&gt;.</p>",
                         "is better for 2 of 2 sites",
                         "0.842 / 0.811",
-                        "This page shows real images. Do not publish",
+                        "This page shows real images and names patients. Do not publish",
                         "<p>predictions</p>",
                         "<p class=\"verdict\">A U-Net",
                         ">synthetic images</td><td data-column=\"Dice",
@@ -119,7 +120,8 @@ class RunReportTest {
 
     @Test
     void showsEachClassIfThereAreSeveral() throws IOException {
-        SegmentationScore none = new SegmentationScore(0, Double.NaN, Double.NaN, 1, Double.NaN, Map.of());
+        SegmentationScore none =
+                new SegmentationScore(0, Double.NaN, Double.NaN, 1, Double.NaN, Optional.empty(), Map.of());
         UNetScore uNet = new UNetScore(
                 TrainingSet.ASYNDGAN,
                 96,
@@ -128,10 +130,10 @@ class RunReportTest {
                 Map.of());
 
         String html = Files.readString(write(Reports.of(uNet)));
-        assertThat(html).contains("Dice of label 64", ">0.613</td>", ">-</td>", "no test image");
+        assertThat(html).contains(">label 64</td>", ">0.613</td>", ">-</td>", "label 255 (in no test image)");
 
         html = Files.readString(write(Reports.of(OURS)));
-        assertThat(html).doesNotContain("<th>Dice of ");
+        assertThat(html).doesNotContain("<th>class");
     }
 
     @Test

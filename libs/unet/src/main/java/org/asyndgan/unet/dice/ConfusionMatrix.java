@@ -1,19 +1,18 @@
 package org.asyndgan.unet.dice;
 
+import java.util.BitSet;
+
 /** The pixel confusion matrix of one class. */
 public record ConfusionMatrix(long truePositive, long falsePositive, long falseNegative, long trueNegative) {
 
-    /** Counts the pixels of one image; the masks have equal length. */
-    static ConfusionMatrix of(boolean[] truth, boolean[] prediction) {
-        long[] counts = new long[4];
-        for (int p = 0; p < truth.length; p++) {
-            counts[(truth[p] ? 2 : 0) + (prediction[p] ? 1 : 0)]++;
-        }
-        return new ConfusionMatrix(counts[3], counts[1], counts[2], counts[0]);
-    }
-
-    ConfusionMatrix withoutTrueNegatives(int count) {
-        return new ConfusionMatrix(truePositive, falsePositive, falseNegative, trueNegative - count);
+    /** Counts the pixels of one image, of which so many are annotated. */
+    static ConfusionMatrix of(BitSet truth, BitSet prediction, int pixels) {
+        BitSet both = (BitSet) truth.clone();
+        both.and(prediction);
+        long hits = both.cardinality();
+        long extra = prediction.cardinality() - hits;
+        long missed = truth.cardinality() - hits;
+        return new ConfusionMatrix(hits, extra, missed, pixels - hits - extra - missed);
     }
 
     ConfusionMatrix plus(ConfusionMatrix other) {

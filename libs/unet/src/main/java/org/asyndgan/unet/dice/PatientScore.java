@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * The segmentation results of one test patient. It has no id, but is patient data and is never published.
@@ -33,13 +34,17 @@ public record PatientScore(Map<String, Result> targets, int classes) {
     }
 
     private static SegmentationScore meanOfTarget(List<Result> byPatient) {
-        Result all = Result.of(byPatient);
         return new SegmentationScore(
                 (int) byPatient.stream().filter(Result::hasGroundTruth).count(),
                 SegmentationScore.mean(byPatient, Result::dice),
                 SegmentationScore.mean(byPatient, one -> one.pixels.sensitivity()),
                 SegmentationScore.mean(byPatient, one -> one.pixels.specificity()),
-                all.dice(),
+                byPatient.stream()
+                        .map(Result::pixels)
+                        .reduce(ConfusionMatrix::plus)
+                        .orElseThrow()
+                        .dice(),
+                SurfaceScore.mean(byPatient.stream().map(Result::surface).toList()),
                 Map.of());
     }
 
@@ -64,8 +69,22 @@ public record PatientScore(Map<String, Result> targets, int classes) {
         return SegmentationScore.mean(ofClasses(), Result::dice);
     }
 
-    /** The result for one class or region. */
-    public record Result(ConfusionMatrix pixels) {
+    /** The mean over the same classes as {@link #dice}. */
+    public Optional<SurfaceScore> surface() {
+        return SurfaceScore.mean(ofClasses().stream().map(Result::surface).toList());
+    }
+
+    /**
+     * The result for one class or region.
+     *
+     * @param surface empty if the target is neither annotated nor predicted, or if no distances were measured
+     */
+    public record Result(ConfusionMatrix pixels, Optional<SurfaceScore> surface) {
+
+        /** A result without distances. */
+        public Result(ConfusionMatrix pixels) {
+            this(pixels, Optional.empty());
+        }
 
         /** The Dice score; NaN if the target is neither annotated nor predicted. */
         public double dice() {
@@ -74,14 +93,6 @@ public record PatientScore(Map<String, Result> targets, int classes) {
 
         public boolean hasGroundTruth() {
             return !Double.isNaN(pixels.sensitivity());
-        }
-
-        /** Pools the pixels. */
-        static Result of(List<Result> parts) {
-            return new Result(parts.stream()
-                    .map(Result::pixels)
-                    .reduce(ConfusionMatrix::plus)
-                    .orElseThrow());
         }
     }
 }

@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.ToDoubleFunction;
 
 /**
@@ -20,6 +21,7 @@ import java.util.function.ToDoubleFunction;
  * @param sensitivity the mean over the patients that have the class
  * @param specificity the mean over the patients that have another class
  * @param pooledDice the Dice score over the pooled pixels of all patients
+ * @param surface the mean over the same patients as Dice; empty if there is none, or if no distances were measured
  * @param classes the score of each foreground class and then each region, by name; empty in a per-class score
  */
 public record SegmentationScore(
@@ -28,6 +30,7 @@ public record SegmentationScore(
         double sensitivity,
         double specificity,
         double pooledDice,
+        Optional<SurfaceScore> surface,
         Map<String, SegmentationScore> classes) {
 
     public SegmentationScore {
@@ -44,6 +47,7 @@ public record SegmentationScore(
                 mean(shown, SegmentationScore::sensitivity),
                 mean(shown, SegmentationScore::specificity),
                 mean(shown, SegmentationScore::pooledDice),
+                SurfaceScore.mean(shown.stream().map(SegmentationScore::surface).toList()),
                 classes);
     }
 

@@ -1,12 +1,15 @@
 package org.asyndgan.unet.dice;
 
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.image.Unlabelled;
+import org.asyndgan.imaging.image.VoxelCentres;
 import org.asyndgan.unet.dice.PatientScore.Result;
 
 /**
@@ -16,12 +19,12 @@ import org.asyndgan.unet.dice.PatientScore.Result;
  */
 public final class SegmentationScorer {
 
-    private static final Result NOT_ANNOTATED = new Result(new ConfusionMatrix(0, 0, 0, 0));
+    private static final CaseResult NOT_ANNOTATED = new CaseResult(new ConfusionMatrix(0, 0, 0, 0), Optional.empty());
 
     private final Map<String, Set<Integer>> targets;
     private final int classes;
     /** The results by patient, case and target. */
-    private final Map<String, List<Map<String, Result>>> patients = new LinkedHashMap<>();
+    private final Map<String, List<Map<String, CaseResult>>> patients = new LinkedHashMap<>();
 
     /**
      * Creates a scorer without cases.
@@ -34,41 +37,59 @@ public final class SegmentationScorer {
         this.classes = classes;
     }
 
+    /** Like {@link #add(String, LabelMap, Unlabelled, LabelMap, VoxelCentres)}, but measures no distances. */
+    public void add(String patient, LabelMap truth, Unlabelled unlabelled, LabelMap prediction) {
+        add(patient, truth, unlabelled, prediction, Optional.empty());
+    }
+
     /**
-     * Compares the prediction for one picture or volume with its ground truth, where that is annotated.
+     * Compares the prediction for one picture or volume with its ground truth, where that is annotated. The scorer keeps
+     * a distance for each surface voxel.
      *
      * @param truth shape [slices · height, width]
+     * @param grid in the same unit for all cases
      * @throws IllegalArgumentException if the maps differ in size
      */
-    public void add(String patient, LabelMap truth, Unlabelled unlabelled, LabelMap prediction) {
+    public void add(String patient, LabelMap truth, Unlabelled unlabelled, LabelMap prediction, VoxelCentres grid) {
+        add(patient, truth, unlabelled, prediction, Optional.of(grid));
+    }
+
+    private void add(
+            String patient, LabelMap truth, Unlabelled unlabelled, LabelMap prediction, Optional<VoxelCentres> grid) {
         if (prediction.height() != truth.height() || prediction.width() != truth.width()) {
             throw new IllegalArgumentException("A prediction " + prediction + " cannot be scored against " + truth
                     + "; both need the same height and width");
         }
-        Map<String, Result> results = new LinkedHashMap<>();
-        int unknown = unlabelled.unknownPixels();
+        Map<String, CaseResult> results = new LinkedHashMap<>();
+        int annotated = truth.size() - unlabelled.unknownPixels();
         targets.forEach((name, indices) -> {
             if (!indices.stream().map(unlabelled::annotatedAs).allMatch(indices::contains)) {
                 results.put(name, NOT_ANNOTATED);
                 return;
             }
-            boolean[] actual = mask(truth, indices, unlabelled);
-            boolean[] found = mask(prediction, indices, unlabelled);
-            results.put(name, new Result(ConfusionMatrix.of(actual, found).withoutTrueNegatives(unknown)));
+            BitSet actual = mask(truth, indices, unlabelled);
+            BitSet found = mask(prediction, indices, unlabelled);
+            results.put(
+                    name,
+                    new CaseResult(
+                            ConfusionMatrix.of(actual, found, annotated),
+                            grid.map(centres -> new SurfaceDistances(actual, found, unlabelled, centres))));
         });
         patients.computeIfAbsent(patient, key -> new ArrayList<>()).add(results);
     }
 
-    private static boolean[] mask(LabelMap labels, Set<Integer> indices, Unlabelled unlabelled) {
+    private static BitSet mask(LabelMap labels, Set<Integer> indices, Unlabelled unlabelled) {
         boolean[] isTarget = new boolean[LabelMap.MAX_CLASSES];
         for (int k = 0; k < isTarget.length; k++) {
             isTarget[k] = indices.contains(unlabelled.annotatedAs(k));
         }
-        boolean[] mask = new boolean[labels.size()];
-        for (int p = 0; p < mask.length; p++) {
-            mask[p] = isTarget[labels.at(p)] && !unlabelled.isUnknown(p);
+        long[] words = new long[Math.ceilDiv(labels.size(), Long.SIZE)];
+        for (int p = 0; p < labels.size(); p++) {
+            if (isTarget[labels.at(p)] && !unlabelled.isUnknown(p)) {
+                words[p / Long.SIZE] |= 1L << p;
+            }
         }
-        return mask;
+        return BitSet.valueOf(words);
     }
 
     /**
@@ -86,15 +107,27 @@ public final class SegmentationScorer {
     /** Returns the score of each patient, in the order in which they were first added. */
     public List<PatientScore> patients() {
         List<PatientScore> scores = new ArrayList<>();
-        for (List<Map<String, Result>> cases : patients.values()) {
+        for (List<Map<String, CaseResult>> cases : patients.values()) {
             Map<String, Result> results = new LinkedHashMap<>();
             for (String target : targets.keySet()) {
                 results.put(
                         target,
-                        Result.of(cases.stream().map(one -> one.get(target)).toList()));
+                        pooled(cases.stream().map(one -> one.get(target)).toList()));
             }
             scores.add(new PatientScore(results, classes));
         }
         return scores;
     }
+
+    private static Result pooled(List<CaseResult> cases) {
+        return new Result(
+                cases.stream()
+                        .map(CaseResult::pixels)
+                        .reduce(ConfusionMatrix::plus)
+                        .orElseThrow(),
+                SurfaceDistances.score(
+                        cases.stream().flatMap(one -> one.distances().stream()).toList()));
+    }
+
+    private record CaseResult(ConfusionMatrix pixels, Optional<SurfaceDistances> distances) {}
 }
