@@ -8,6 +8,8 @@
   </appender>
   <logger name="org.asyndgan" level="${ASYNDGAN_LOG:-INFO}"/>
   <logger name="org.apache.kafka.clients" level="ERROR"/>
+  <!-- It logs the names of patients' files. -->
+  <logger name="io.jhdf" level="OFF"/>
   <root level="WARN">
     <appender-ref ref="STDOUT"/>
   </root>

@@ -33,7 +33,13 @@ class ModuleDirectionsTest {
             .because("its numbers must be checked without a GAN or Kafka");
 
     @ArchTest
-    static final ArchRule imaging = knowsOnly("imaging", JACKSON, "com.twelvemonkeys..", "org.apache.commons.csv")
+    static final ArchRule imaging = knowsOnly(
+                    "imaging",
+                    JACKSON,
+                    "com.twelvemonkeys..",
+                    "io.jhdf..",
+                    "org.apache.commons.compress..",
+                    "org.apache.commons.csv")
             .because("data sets, images and metrics need no network");
 
     @ArchTest

@@ -23,5 +23,7 @@
   <logger name="org.apache.kafka.clients" level="ERROR"/>
   <logger name="io.micronaut" level="WARN"/>
   <logger name="org.nd4j" level="WARN"/>
+  <!-- It logs the names of patients' files. -->
+  <logger name="io.jhdf" level="OFF"/>
   <logger name="io.confluent" level="WARN"/>
 </configuration>

@@ -22,6 +22,7 @@ import org.asyndgan.imaging.scan.ScanFiles;
 import org.asyndgan.imaging.scan.ScanReading;
 import org.asyndgan.imaging.volume.DicomPicture;
 import org.asyndgan.imaging.volume.DicomScan;
+import org.asyndgan.imaging.volume.FileFormats;
 import org.asyndgan.imaging.volume.Listing;
 import org.asyndgan.imaging.volume.VolumeFiles;
 
@@ -134,7 +135,7 @@ public final class ScanTree {
                 failures.add("File " + entry + " is a broken link. Restore its target.");
             } else if (holdsDicomNames(entry)) {
                 failures.add(entry + " is named like DICOM, but is empty or damaged. Export it again.");
-            } else if (!VolumeFiles.isCompanion(entry)) {
+            } else if (!FileFormats.isPartOfVolume(entry)) {
                 skipped.add(relative(entry).toString());
             }
         } catch (CodedException e) {

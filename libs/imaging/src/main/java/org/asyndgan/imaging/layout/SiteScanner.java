@@ -73,7 +73,7 @@ final class SiteScanner {
                         && (isNnUnet || pairing.hasLabel(name)),
                 declared.channelNames());
         this.labels = pairing.byImage(images.keySet());
-        unsupported.stream().filter(entry -> !VolumeFiles.isCompanion(entry)).forEach(skipped::addInside);
+        unsupported.stream().filter(entry -> !FileFormats.isPartOfVolume(entry)).forEach(skipped::addInside);
         countBeside();
     }
 
@@ -89,7 +89,7 @@ final class SiteScanner {
         unsupported.removeAll(Set.copyOf(folders));
         folders.stream()
                 .flatMap(label -> Listing.all(label).stream())
-                .filter(file -> !FileFormats.isPicture(file) && !VolumeFiles.isCompanion(file))
+                .filter(file -> !FileFormats.isPicture(file) && !FileFormats.isPartOfVolume(file))
                 .forEach(skipped::addInside);
         return Stream.concat(labelFiles.stream(), folders.stream()).toList();
     }
@@ -350,7 +350,7 @@ final class SiteScanner {
                     Listing.all(entry).stream()
                             .filter(file -> !Files.isRegularFile(file)
                                     || VolumeFiles.baseName(file).isEmpty())
-                            .filter(file -> !VolumeFiles.isCompanion(file))
+                            .filter(file -> !FileFormats.isPartOfVolume(file))
                             .forEach(skipped::addInside);
                 } else {
                     unsupported.add(entry);

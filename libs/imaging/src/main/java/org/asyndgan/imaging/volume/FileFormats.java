@@ -25,8 +25,15 @@ public final class FileFormats {
             new PictureFormat("GIF", List.of("gif"), List.of()));
 
     /** The first format that recognises a file or folder reads it. */
-    static final List<VolumeFormat> VOLUMES =
-            List.of(new NiftiFile(), new NrrdFile(), new MetaImageFile(), DicomSeries.FORMAT);
+    static final List<VolumeFormat> VOLUMES = List.of(
+            new NiftiFile(),
+            new NiftiPair(),
+            new NrrdFile(),
+            new MetaImageFile(),
+            new MghFile(),
+            new MincFile(),
+            new AfniFile(),
+            DicomSeries.FORMAT);
 
     private FileFormats() {}
 
@@ -41,6 +48,11 @@ public final class FileFormats {
         String extension = name.substring(dot + 1).toLowerCase(Locale.ROOT);
         return dot > 0
                 && PICTURES.stream().anyMatch(format -> format.extensions().contains(extension));
+    }
+
+    /** Whether the entry belongs to a volume in another file, so that it is neither a case nor a skipped file. */
+    public static boolean isPartOfVolume(Path entry) {
+        return VolumeFiles.isCompanion(entry) || VOLUMES.stream().anyMatch(format -> format.isDataFile(entry));
     }
 
     /** The readers of the picture formats that the JDK does not decode for us. */
@@ -73,7 +85,7 @@ public final class FileFormats {
     }
 
     private static String alternatives(Stream<String> names) {
-        List<String> all = names.toList();
+        List<String> all = names.distinct().toList();
         return String.join(", ", all.subList(0, all.size() - 1)) + " or " + all.getLast();
     }
 

@@ -62,7 +62,7 @@ record NiftiHeader(ByteBuffer bytes) {
         };
         for (double[] row : affine) {
             for (int column = 0; column < 3; column++) {
-                row[column] *= pixdim[column + 1];
+                row[column] *= Math.abs(pixdim[column + 1]);
             }
             row[2] *= pixdim[0] < 0 ? -1 : 1;
         }
@@ -92,6 +92,10 @@ record NiftiHeader(ByteBuffer bytes) {
             axes[axis][axis] = (axis == 1 ? -1 : 1) * (stored > 0 && Double.isFinite(stored) ? stored : 1);
         }
         return Geometry.ofAxes(size, axes, new double[3]);
+    }
+
+    boolean hasKnownUnit() {
+        return ((int) NiftiField.XYZT_UNITS.get(bytes) & SPACE_UNITS_MASK) <= 3;
     }
 
     /** The spatial unit in mm. */

@@ -2,32 +2,26 @@ package org.asyndgan.imaging.volume;
 
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
-import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Scanner;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import java.util.zip.GZIPInputStream;
-import java.util.zip.InflaterInputStream;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.TextFile;
 
-/** The key-value header of an NRRD or MetaImage file, and the voxel data that it describes. */
+/** The key-value header of an NRRD or MetaImage file. */
 final class TextHeader {
 
-    private static final Pattern FIELD = Pattern.compile("([^#].*?)(?::=|: |=)(.*)", Pattern.DOTALL);
+    private static final Pattern FIELD = Pattern.compile("([^#].*?)(:=|: |=)(.*)", Pattern.DOTALL);
 
     private final Path file;
     private final Map<String, String> fields = new HashMap<>();
@@ -49,7 +43,12 @@ final class TextHeader {
                         .strip();
                 Matcher field = FIELD.matcher(line);
                 if (field.matches()) {
-                    fields.put(key(field.group(1)), field.group(2).strip());
+                    // In NRRD, := marks a user's own key, which must not replace a field of that name.
+                    boolean isOwnKey = field.group(2).equals(":=");
+                    fields.merge(
+                            key(field.group(1)),
+                            field.group(3).strip(),
+                            (earlier, later) -> isOwnKey ? earlier : later);
                 }
                 bytes.reset();
                 isLast = next < 0 || line.matches(lastLine);
@@ -84,52 +83,37 @@ final class TextHeader {
     double[] parse(String text, int count) {
         double[] numbers = Arrays.stream(text.split("[\\s,()]+"))
                 .filter(word -> !word.isEmpty())
-                .mapToDouble(this::number)
+                .mapToDouble(word -> number(word, file))
                 .toArray();
         return Arrays.copyOf(numbers, Math.max(count, numbers.length));
     }
 
-    private double number(String word) {
+    static double number(String word, Path file) {
         try {
             return word.matches("(?i)[+-]?(nan|inf)") ? Double.NaN : Double.parseDouble(word);
         } catch (NumberFormatException e) {
-            throw invalid("it contains text where a number is expected");
+            throw VolumeFormat.invalid(file, "it contains text where a number is expected");
         }
     }
 
+    /** Returns a field that names a file, which may have been written on Windows. */
+    Optional<String> fileName(String name) {
+        return text(name).map(path -> path.replace('\\', '/'));
+    }
+
     /**
-     * Reads the voxels in file order.
+     * Locates the voxels.
      *
      * @param dataFile the name of the detached data file; empty if the data follows the header
-     * @param skip the number of bytes before raw data, or -1 if the data ends the file
      */
-    float[] voxels(
-            Optional<String> dataFile, Encoding encoding, int skip, VoxelType type, boolean isBigEndian, int count)
-            throws IOException {
+    VoxelData data(Optional<String> dataFile, VoxelData.Encoding encoding) throws IOException {
         if (dataFile.filter(name -> name.matches("LIST( .*)?|.*%\\d*d.* .*|.*\0.*"))
                 .isPresent()) {
             throw invalid("its data is spread over several files; save it as one file");
         }
-        if (skip != 0 && encoding != Encoding.RAW) {
-            throw invalid("it skips bytes of data that is not raw; save it as one file");
-        }
-        Path data = dataFile.isPresent() ? beside(file, dataFile.get()) : file;
-        if (!Files.isRegularFile(data)) {
-            throw invalid("its data file " + data + " is missing");
-        }
-        long start = dataFile.isPresent() ? 0 : length;
-        try (InputStream in = new BufferedInputStream(Files.newInputStream(data))) {
-            in.skipNBytes(skip < 0 ? Math.max(start, Files.size(data) - (long) count * type.bytes()) : start + skip);
-            if (encoding == Encoding.TEXT) {
-                return words(in, count);
-            }
-            try (InputStream plain = encoding == Encoding.RAW
-                    ? in
-                    : NiftiFile.isGzip(in) ? new GZIPInputStream(in) : new InflaterInputStream(in)) {
-                return type.read(
-                        file, plain, isBigEndian ? ByteOrder.BIG_ENDIAN : ByteOrder.LITTLE_ENDIAN, count, 1, 0);
-            }
-        }
+        return dataFile.isPresent()
+                ? new VoxelData(file, beside(file, dataFile.get()), 0, encoding)
+                : new VoxelData(file, file, length, encoding);
     }
 
     /** Finds a detached data file beside its header or, if the header is a link, beside the link's target. */
@@ -138,23 +122,6 @@ final class TextHeader {
         return Files.exists(data) || !Files.isSymbolicLink(header)
                 ? data
                 : beside(header.resolveSibling(Files.readSymbolicLink(header)), name);
-    }
-
-    private float[] words(InputStream in, int count) throws EOFException {
-        double[] numbers = new Scanner(in, StandardCharsets.US_ASCII)
-                .useDelimiter("[\\s,]+")
-                .tokens()
-                .limit(count)
-                .mapToDouble(this::number)
-                .toArray();
-        if (numbers.length < count) {
-            throw new EOFException();
-        }
-        float[] voxels = new float[count];
-        for (int i = 0; i < count; i++) {
-            voxels[i] = (float) numbers[i];
-        }
-        return voxels;
     }
 
     /**
@@ -169,21 +136,11 @@ final class TextHeader {
         }
         int[] size = {(int) lengths[0], (int) lengths[1], lengths.length > 2 ? (int) lengths[2] : 1};
         double[] through = lengths.length > 2 ? axes[2] : Vector.normal(axes[0], axes[1]);
-        Geometry geometry = Geometry.ofAxes(size, new double[][] {axes[0], axes[1], through}, origin);
-        if (!geometry.isProper()) {
-            throw invalid("its spacing, directions or origin are invalid");
-        }
-        return new Volume(geometry, isPlaced, isPlaced ? geometry.sliceAxis() : 2, false, 0, voxels, List.of());
+        return Volume.of(
+                file, Geometry.ofAxes(size, new double[][] {axes[0], axes[1], through}, origin), isPlaced, 0, voxels);
     }
 
     CodedException invalid(String why) {
         return VolumeFormat.invalid(file, why);
-    }
-
-    /** How voxels are stored; compressed data is gzip or zlib. */
-    enum Encoding {
-        RAW,
-        COMPRESSED,
-        TEXT
     }
 }

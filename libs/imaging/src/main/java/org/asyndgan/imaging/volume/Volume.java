@@ -28,6 +28,14 @@ record Volume(
         float[] voxels,
         List<String> remarks) {
 
+    /** Creates a volume whose slice axis is inferred; fails with ADG-206 if the grid is singular or not finite. */
+    static Volume of(Path file, Geometry geometry, boolean isPlaced, double rounding, float[] voxels) {
+        if (!geometry.isProper()) {
+            throw VolumeFormat.invalid(file, "its spacing, directions or origin are invalid");
+        }
+        return new Volume(geometry, isPlaced, isPlaced ? geometry.sliceAxis() : 2, false, rounding, voxels, List.of());
+    }
+
     /** Returns the product of a header's axis lengths; fails with ADG-206 if they are invalid or too large. */
     static int count(double[] lengths, Path file) {
         if (!Arrays.stream(lengths).allMatch(length -> length >= 1 && length % 1 == 0)) {

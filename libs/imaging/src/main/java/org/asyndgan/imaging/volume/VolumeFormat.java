@@ -32,6 +32,11 @@ interface VolumeFormat {
         return Optional.empty();
     }
 
+    /** Whether the entry holds the voxels of a header that finds them by its own name. */
+    default boolean isDataFile(Path entry) {
+        return false;
+    }
+
     /** Returns the named structures of a label, and none if it has another format. Reads no voxels. */
     default List<Segment> segments(Path label) throws IOException {
         return List.of();

@@ -40,10 +40,14 @@ enum VoxelType {
                 .findFirst()
                 .orElseThrow(() -> VolumeFormat.invalid(
                         file,
-                        name.matches("128|2304")
-                                ? "its voxels are colours (type " + name + "); save one value per voxel"
-                                : "its voxels are of type " + name
-                                        + "; only integers of 8 to 64 bits and floats of 32 or 64 bits are supported"));
+                        switch (name) {
+                            case "128", "2304" ->
+                                "its voxels are colours (type " + name + "); save one value per voxel";
+                            case "32", "1792", "2048" -> "its voxels are complex numbers; save their magnitude";
+                            default ->
+                                "its voxels are of type " + name
+                                        + "; only integers of 8 to 64 bits and floats of 32 or 64 bits are supported";
+                        }));
     }
 
     /** The NIfTI datatype code. */

@@ -30,11 +30,17 @@ class GoldenVolumesTest {
                 "flipped.mha",
                 "detached-meta.mhd",
                 "dicom-oblique",
-                "dicom-flipped"
+                "dicom-flipped",
+                "pair.hdr",
+                "pair2.hdr.gz",
+                "packed.nii.bz2",
+                "frames.mgz",
+                "scaled.mnc",
+                "bricks+orig.HEAD"
             })
-    void everyVoxelHasTheIndexPositionAndValueThatSimpleItkReads(String name) throws IOException {
+    void everyVoxelHasTheIndexPositionAndValueThatAnotherLibraryReads(String name) throws IOException {
         Volume volume =
-                VolumeFiles.read(FOLDER.resolve(name), VolumeFormat.Use.IMAGE).get(0);
+                VolumeFiles.read(FOLDER.resolve(name), VolumeFormat.Use.IMAGE).getLast();
 
         List<String> lines = Files.readAllLines(FOLDER.resolve(name + ".csv"));
         Geometry grid = volume.geometry();
