@@ -32,6 +32,7 @@ import org.asyndgan.imaging.volume.DeclaredUnit;
 import org.asyndgan.imaging.volume.DicomScan;
 import org.asyndgan.imaging.volume.PercentileWindow;
 import org.asyndgan.imaging.volume.Plane;
+import org.asyndgan.imaging.volume.Ranking;
 import org.asyndgan.imaging.volume.Slices;
 
 /** The decoded image of one case, on its own grid and in its own units: a picture, or the slices of a volume. */
@@ -182,17 +183,12 @@ public final class Scan {
                 slices[z][p] = (float) (slices[z][p] * factor);
             }
         }
-        PercentileWindow percentiles = PercentileWindow.of(height(), width(), slices);
+        Ranking values = Ranking.of(slices);
+        PercentileWindow percentiles = PercentileWindow.of(values, height(), width(), slices);
         // The background, if there is one, stays distinct from the darkest tissue.
         float low = Float.isNaN(percentiles.background()) ? percentiles.low() : percentiles.background();
-        long air = 0;
-        float highest = percentiles.floor();
-        for (float[] slice : slices) {
-            for (float value : slice) {
-                air += value < AIR_BELOW ? 1 : 0;
-                highest = value > highest && Float.isFinite(value) ? value : highest;
-            }
-        }
+        int air = values.countUpTo(Math.nextDown((float) AIR_BELOW));
+        float highest = values.count() == 0 ? Float.NaN : values.at(values.count() - 1);
         boolean hasAir = air >= MIN_AIR * slices.length * height() * width();
         var window = new IntensityWindow(low, percentiles.high());
         channels.put(

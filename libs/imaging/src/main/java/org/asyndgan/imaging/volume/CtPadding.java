@@ -15,24 +15,28 @@ final class CtPadding {
     private CtPadding() {}
 
     /** Replaces padding with NaN. */
-    static void clear(float[] voxels) {
-        for (Optional<Float> value = lowest(voxels); value.isPresent(); value = lowest(voxels)) {
+    static void clear(float[]... chunks) {
+        for (Optional<Float> value = lowest(chunks); value.isPresent(); value = lowest(chunks)) {
             float padding = value.get();
-            for (int i = 0; i < voxels.length; i++) {
-                voxels[i] = voxels[i] == padding ? Float.NaN : voxels[i];
+            for (float[] voxels : chunks) {
+                for (int i = 0; i < voxels.length; i++) {
+                    if (voxels[i] == padding) {
+                        voxels[i] = Float.NaN;
+                    }
+                }
             }
         }
     }
 
-    private static Optional<Float> lowest(float[] voxels) {
+    private static Optional<Float> lowest(float[][] chunks) {
         float lowest = Float.POSITIVE_INFINITY;
         float next = Float.POSITIVE_INFINITY;
-        for (float voxel : voxels) {
-            if (voxel < lowest) {
-                next = lowest;
-                lowest = voxel;
-            } else if (voxel > lowest && voxel < next) {
-                next = voxel;
+        for (float[] voxels : chunks) {
+            for (float voxel : voxels) {
+                if (voxel < next && voxel != lowest) {
+                    next = Math.max(voxel, lowest);
+                    lowest = Math.min(voxel, lowest);
+                }
             }
         }
         for (float usual : USUAL) {

@@ -4,6 +4,7 @@ import java.io.ByteArrayOutputStream;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.nio.ShortBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -24,6 +25,8 @@ final class DicomFrames {
 
     /** The most bits that one stored bit can become in a deflated stream. */
     private static final int MAX_DEFLATE_RATIO = 1032;
+
+    private static final int CHUNK_WORDS = 1 << 12;
 
     private final DicomFile file;
     private final int count;
@@ -236,7 +239,7 @@ final class DicomFrames {
         }
     }
 
-    /** One loop per depth, so that the compiler vectorises it. */
+    /** The usual depth of 16 bits goes through an array, whose loop the compiler vectorises. */
     private void unpack(ByteBuffer bytes, int depth, int skippedBits, int[] values) {
         int above = Integer.SIZE - stored - unused;
         int around = Integer.SIZE - stored;
@@ -253,8 +256,14 @@ final class DicomFrames {
                 }
             }
             case 16 -> {
-                for (int i = 0; i < values.length; i++) {
-                    values[i] = bits(bytes.getShort(2 * i), above, around, mask);
+                ShortBuffer words = bytes.asShortBuffer();
+                short[] chunk = new short[Math.min(CHUNK_WORDS, values.length)];
+                for (int at = 0; at < values.length; at += chunk.length) {
+                    int length = Math.min(chunk.length, values.length - at);
+                    words.get(at, chunk, 0, length);
+                    for (int i = 0; i < length; i++) {
+                        values[at + i] = bits(chunk[i], above, around, mask);
+                    }
                 }
             }
             default -> {

@@ -124,8 +124,7 @@ public final class DicomPicture {
     private RawImage grey(int[] stored) {
         boolean isInverted = frames.photometric().equals("MONOCHROME1");
         var rescaling = Rescaling.of(file, new FunctionalGroups(file), 0, Use.IMAGE);
-        float[] values = new float[stored.length];
-        rescaling.apply(stored, values, 0);
+        float[] values = rescaling.apply(stored);
         boolean isDisplayed = frames.bitsStored() == Byte.SIZE
                 && !frames.isSigned()
                 && rescaling.slope() == 1

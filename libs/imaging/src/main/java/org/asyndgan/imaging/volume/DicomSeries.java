@@ -259,7 +259,7 @@ final class DicomSeries {
         slicesByFile.keySet().forEach(file -> requireGrey(file, use));
         DicomSlice first = slices.getFirst();
         int[] stored = new int[first.width() * first.height()];
-        float[] voxels = new float[stored.length * slices.size()];
+        float[][] voxels = new float[slices.size()][];
         double rounding = 0;
         for (Map.Entry<DicomFile, List<Integer>> file : slicesByFile.entrySet()) {
             var frames = new DicomFrames(file.getKey());
@@ -268,7 +268,7 @@ final class DicomSeries {
                 var rescaling = Rescaling.of(
                         slice.file(), slice.groups(), slice.source().index(), use);
                 frames.read(slice.source().index(), stored);
-                rescaling.apply(stored, voxels, k * stored.length);
+                voxels[k] = rescaling.apply(stored);
                 rounding = Math.max(rounding, rescaling.rounding());
             }
         }

@@ -1,7 +1,5 @@
 package org.asyndgan.imaging.volume;
 
-import org.asyndgan.base.Selection;
-
 /**
  * An intensity window from the 0.5th to the 99.5th percentile.
  *
@@ -23,23 +21,29 @@ public record PercentileWindow(float low, float high, float floor, float backgro
 
     /** Computes the window of slices, each [channels · height · width] with NaN for missing values. */
     public static PercentileWindow of(int height, int width, float[]... slices) {
-        float floor = Float.POSITIVE_INFINITY;
-        for (float[] slice : slices) {
-            for (float value : slice) {
-                floor = value < floor && Float.isFinite(value) ? value : floor;
-            }
-        }
-        if (Float.isInfinite(floor)) {
+        return of(Ranking.of(slices), height, width, slices);
+    }
+
+    /** Like {@link #of(int, int, float[]...)}, for slices whose values are ranked already. */
+    public static PercentileWindow of(Ranking values, int height, int width, float[]... slices) {
+        if (values.count() == 0) {
             return new PercentileWindow(Float.NaN, Float.NaN, Float.NaN, Float.NaN);
         }
-        var values = new Ranking(floor, slices);
-        if (isBackground(floor, height, width, slices) && values.aboveFloor.length > 0) {
-            float low = values.quantile(values.atFloor, LOW);
-            if (values.countUpTo(low) <= BLACK * values.aboveFloor.length) {
-                return new PercentileWindow(low, values.quantile(values.atFloor, HIGH), floor, floor);
+        float floor = values.at(0);
+        int atFloor = values.countUpTo(floor);
+        if (atFloor < values.count() && isBackground(floor, height, width, slices)) {
+            float low = quantile(values, atFloor, LOW);
+            if (values.countUpTo(low) - atFloor <= BLACK * (values.count() - atFloor)) {
+                return new PercentileWindow(low, quantile(values, atFloor, HIGH), floor, floor);
             }
         }
-        return new PercentileWindow(values.quantile(0, LOW), values.quantile(0, HIGH), floor, Float.NaN);
+        return new PercentileWindow(quantile(values, 0, LOW), quantile(values, 0, HIGH), floor, Float.NaN);
+    }
+
+    /** The quantile of the values without the lowest {@code from}, rounded outwards. */
+    private static float quantile(Ranking values, int from, double part) {
+        double at = part * (values.count() - 1 - from);
+        return values.at(from + (int) (part < OF_EDGE ? Math.floor(at) : Math.ceil(at)));
     }
 
     private static boolean isBackground(float value, int height, int width, float[]... slices) {
@@ -55,50 +59,5 @@ public record PercentileWindow(float low, float high, float floor, float backgro
             }
         }
         return edge > 0 && same >= OF_EDGE * edge;
-    }
-
-    /** The finite values of a scan. Those at the minimum, which are often most, are only counted. */
-    private static final class Ranking {
-
-        private final float floor;
-        private final float[] aboveFloor;
-        private final int atFloor;
-
-        Ranking(float floor, float[]... slices) {
-            int equal = 0;
-            int above = 0;
-            for (float[] slice : slices) {
-                for (float value : slice) {
-                    equal += value == floor ? 1 : 0;
-                    above += value > floor && value <= Float.MAX_VALUE ? 1 : 0;
-                }
-            }
-            this.floor = floor;
-            this.atFloor = equal;
-            this.aboveFloor = new float[above];
-            for (float[] slice : slices) {
-                for (float value : slice) {
-                    if (value > floor && value <= Float.MAX_VALUE) {
-                        aboveFloor[--above] = value;
-                    }
-                }
-            }
-        }
-
-        /** Counts the values above the minimum that are at most {@code limit}. */
-        int countUpTo(float limit) {
-            int count = 0;
-            for (float value : aboveFloor) {
-                count += value <= limit ? 1 : 0;
-            }
-            return count;
-        }
-
-        /** The quantile of the values without the lowest {@code from}, rounded outwards. */
-        float quantile(int from, double part) {
-            double at = part * (atFloor + aboveFloor.length - 1 - from);
-            int rank = from + (int) (part < OF_EDGE ? Math.floor(at) : Math.ceil(at));
-            return rank < atFloor ? floor : Selection.kthSmallest(aboveFloor, rank - atFloor);
-        }
     }
 }

@@ -91,10 +91,11 @@ public final class Slices {
 
     private void add(List<Volume> volumes, AxisOrder along) {
         for (Volume volume : volumes) {
-            float[] voxels = volume.voxels();
-            CtPadding.clear(voxels);
-            for (int i = 0; volume.isInverted() && i < voxels.length; i++) {
-                voxels[i] = -voxels[i];
+            CtPadding.clear(volume.chunks());
+            for (float[] voxels : volume.chunks()) {
+                for (int i = 0; volume.isInverted() && i < voxels.length; i++) {
+                    voxels[i] = -voxels[i];
+                }
             }
             float[][] slices = new float[count()][];
             Arrays.setAll(slices, z -> volume.slice(order.then(along), z));

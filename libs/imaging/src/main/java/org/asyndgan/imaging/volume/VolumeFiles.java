@@ -127,7 +127,8 @@ public final class VolumeFiles {
     public static MaskDigest digest(Path label) {
         return SizeLimits.withinHeap(label, () -> {
             Volume volume = read(label, Use.LABEL).getFirst();
-            return MaskDigest.of(volume.geometry(), volume.isPlaced(), i -> Math.round(volume.voxels()[i]));
+            float[] voxels = volume.voxels();
+            return MaskDigest.of(volume.geometry(), volume.isPlaced(), i -> Math.round(voxels[i]));
         });
     }
 

@@ -233,6 +233,20 @@ class DicomSeriesTest {
         }
 
         @Test
+        void slicesAcrossTheStoredOnes() throws IOException {
+            for (int z = 1; z <= 2; z++) {
+                image(z, 10 * z).spacing(2, 2).write(images("i" + z));
+            }
+            List<Path> series = List.of(folder.resolve("images/p1"));
+
+            // The head is at the top of both, and the front at the left of a sagittal slice.
+            assertThat(Slices.read(series, Optional.of(Plane.CORONAL)).channels().getFirst())
+                    .isDeepEqualTo(new float[][] {{20, 21, 22, 10, 11, 12}, {23, 24, 25, 13, 14, 15}});
+            assertThat(Arrays.asList(Slices.read(series, Optional.of(Plane.SAGITTAL)).channels().getFirst()))
+                    .containsExactlyInAnyOrder(new float[] {20, 23, 10, 13}, new float[] {21, 24, 11, 14}, new float[] {22, 25, 12, 15});
+        }
+
+        @Test
         void proneLikeSupine() throws IOException {
             // Columns to the right, rows to the front: the last pixel stored is the upper left one
             image(1, 10).text(0x00200037, "DS", "-1\\0\\0\\0\\-1\\0").write(images("a"));
