@@ -4,7 +4,6 @@ import java.io.ByteArrayOutputStream;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.nio.ShortBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -25,8 +24,6 @@ final class DicomFrames {
 
     /** The most bits that one stored bit can become in a deflated stream. */
     private static final int MAX_DEFLATE_RATIO = 1032;
-
-    private static final int CHUNK_WORDS = 1 << 12;
 
     private final DicomFile file;
     private final int count;
@@ -185,16 +182,10 @@ final class DicomFrames {
                 case DEFLATE -> unpackNative(inflated(compressed(frame)), 0, values);
                 case JPEG -> {
                     new JpegFrame(file, compressed(frame)).decode(height, width, samples, values);
-                    int mask = mask();
-                    Arrays.setAll(
-                            values, i -> bits(values[i], Integer.SIZE - stored - unused, Integer.SIZE - stored, mask));
+                    Word word = word();
+Arrays.setAll(values, i -> word.value(values[i]));
                 }
-                case RAW, GDCM, PYDICOM -> {
-                    long first = frame * frameBits();
-                    int skipped = (int) (first % Byte.SIZE);
-                    int bytes = (int) Math.ceilDiv(skipped + frameBits(), Byte.SIZE);
-                    unpackNative(file.pixels((int) (first / Byte.SIZE), bytes), skipped, values);
-                }
+                case RAW, GDCM, PYDICOM -> unpackNative(raw(frame), skippedBits(frame), values);
             }
         } catch (BufferUnderflowException
                 | IndexOutOfBoundsException
@@ -239,48 +230,34 @@ final class DicomFrames {
         }
     }
 
-    /** The usual depth of 16 bits goes through an array, whose loop the compiler vectorises. */
     private void unpack(ByteBuffer bytes, int depth, int skippedBits, int[] values) {
-        int above = Integer.SIZE - stored - unused;
-        int around = Integer.SIZE - stored;
-        int mask = mask();
-        switch (depth) {
-            case 1 -> {
-                for (int i = 0; i < values.length; i++) {
-                    values[i] = (bytes.get((skippedBits + i) >> 3) >> ((skippedBits + i) & 7)) & 1;
-                }
-            }
-            case 8 -> {
-                for (int i = 0; i < values.length; i++) {
-                    values[i] = bits(bytes.get(i), above, around, mask);
-                }
-            }
-            case 16 -> {
-                ShortBuffer words = bytes.asShortBuffer();
-                short[] chunk = new short[Math.min(CHUNK_WORDS, values.length)];
-                for (int at = 0; at < values.length; at += chunk.length) {
-                    int length = Math.min(chunk.length, values.length - at);
-                    words.get(at, chunk, 0, length);
-                    for (int i = 0; i < length; i++) {
-                        values[at + i] = bits(chunk[i], above, around, mask);
-                    }
-                }
-            }
-            default -> {
-                for (int i = 0; i < values.length; i++) {
-                    values[i] = bits(bytes.getInt(4 * i), above, around, mask);
-                }
-            }
+        Word word = word();
+        for (int i = 0; i < values.length; i++) {
+            values[i] = switch (depth) {
+                case 1 -> (bytes.get((skippedBits + i) >> 3) >> ((skippedBits + i) & 7)) & 1;
+                case 8 -> word.value(bytes.get(i));
+                case 16 -> word.value(bytes.getShort(2 * i));
+                default -> word.value(bytes.getInt(4 * i));
+            };
         }
     }
 
-    /** Takes the stored bits, because the others may hold other data, such as an overlay. */
-    private static int bits(int word, int above, int around, int mask) {
-        return ((word << above) >> around) & mask;
+    Word word() {
+        return new Word(stored, unused, isSigned());
     }
 
-    private int mask() {
-        return isSigned() ? -1 : -1 >>> (Integer.SIZE - stored);
+    /** Whether each pixel is one uncompressed word of 16 bits. */
+    boolean hasRawShorts() {
+        return reading() == Reading.RAW && samples == 1 && allocated == Short.SIZE;
+    }
+
+    /** The bytes of an uncompressed frame, in little endian. A frame of single bits may begin inside the first. */
+    ByteBuffer raw(int frame) {
+        return file.pixels((int) (frame * frameBits() / Byte.SIZE), (int) Math.ceilDiv(skippedBits(frame) + frameBits(), Byte.SIZE));
+    }
+
+    private int skippedBits(int frame) {
+        return (int) (frame * frameBits() % Byte.SIZE);
     }
 
     /** Only a JPEG frame may have several fragments, and its first one begins with the marker SOI. */
@@ -307,5 +284,14 @@ final class DicomFrames {
         return frames.stream()
                 .map(frame -> ByteBuffer.wrap(frame.toByteArray()))
                 .toList();
+    }
+
+    /** Where the stored bits lie in a sample, above {@code unused} ones. The others may hold other data, such as an overlay. */
+    record Word(int stored, int unused, boolean isSigned) {
+
+        int value(int bits) {
+            int top = bits << (Integer.SIZE - stored - unused);
+            return isSigned ? top >> (Integer.SIZE - stored) : top >>> (Integer.SIZE - stored);
+        }
     }
 }

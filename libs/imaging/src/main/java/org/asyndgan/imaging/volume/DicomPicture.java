@@ -113,18 +113,17 @@ public final class DicomPicture {
 
     /** Decodes the picture as a viewer shows it, with 0 as black; fails with ADG-206 if it is damaged. */
     public RawImage decode() {
-        int[] stored = frames.stored(0);
         if (isGrey()) {
-            return grey(stored);
+            return grey();
         }
-        return frames.samples() == 1 ? fromPalette(stored) : colour(stored);
+        return frames.samples() == 1 ? fromPalette(frames.stored(0)) : colour(frames.stored(0));
     }
 
     /** A picture of 8 bits keeps its values, as in a PNG file. The range of a deeper one or a radiograph is scaled to 16 bits. */
-    private RawImage grey(int[] stored) {
+    private RawImage grey() {
         boolean isInverted = frames.photometric().equals("MONOCHROME1");
         var rescaling = Rescaling.of(file, new FunctionalGroups(file), 0, Use.IMAGE);
-        float[] values = rescaling.apply(stored);
+        float[] values = new GreyDecoder().decode(frames, 0, rescaling);
         boolean isDisplayed = frames.bitsStored() == Byte.SIZE
                 && !frames.isSigned()
                 && rescaling.slope() == 1
@@ -133,7 +132,7 @@ public final class DicomPicture {
                 && !DicomContent.isRadiograph(file);
         if (isDisplayed) {
             return RawImage.grey(
-                    height(), width(), 8, p -> Float.isNaN(values[p]) ? 0 : isInverted ? 255 - stored[p] : stored[p]);
+                    height(), width(), 8, p -> Float.isNaN(values[p]) ? 0 : (int) (isInverted ? 255 - values[p] : values[p]));
         }
         DoubleSummaryStatistics range = IntStream.range(0, values.length)
                 .mapToDouble(p -> values[p])

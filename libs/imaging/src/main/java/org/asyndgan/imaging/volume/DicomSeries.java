@@ -248,7 +248,7 @@ final class DicomSeries {
         return isPlaced ? slice.place().orElseThrow().height() : slice.number().orElse(Double.NaN);
     }
 
-    /** Checks all files before it allocates the voxels, and then decodes one file after the other, each frame into its place. */
+    /** Checks all files before it allocates the voxels, and then decodes one file after the other. */
     private Volume volume(Use use) {
         Map<DicomFile, List<Integer>> slicesByFile = new LinkedHashMap<>();
         for (int k = 0; k < slices.size(); k++) {
@@ -257,8 +257,7 @@ final class DicomSeries {
                     .add(k);
         }
         slicesByFile.keySet().forEach(file -> requireGrey(file, use));
-        DicomSlice first = slices.getFirst();
-        int[] stored = new int[first.width() * first.height()];
+        var decoder = new GreyDecoder();
         float[][] voxels = new float[slices.size()][];
         double rounding = 0;
         for (Map.Entry<DicomFile, List<Integer>> file : slicesByFile.entrySet()) {
@@ -267,12 +266,11 @@ final class DicomSeries {
                 DicomSlice slice = slices.get(k);
                 var rescaling = Rescaling.of(
                         slice.file(), slice.groups(), slice.source().index(), use);
-                frames.read(slice.source().index(), stored);
-                voxels[k] = rescaling.apply(stored);
+voxels[k] = decoder.decode(frames, slice.source().index(), rescaling);
                 rounding = Math.max(rounding, rescaling.rounding());
             }
         }
-        return new Volume(geometry(), isPlaced, 2, first.isInverted(), rounding, voxels, remarks());
+        return new Volume(geometry(), isPlaced, 2, slices.getFirst().isInverted(), rounding, voxels, remarks());
     }
 
     private static void requireGrey(DicomFile file, Use use) {

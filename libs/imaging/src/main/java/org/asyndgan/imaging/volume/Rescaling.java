@@ -12,7 +12,7 @@ import org.asyndgan.imaging.volume.VolumeFormat.Use;
  * @param minPadding with {@code maxPadding}, the stored values that become NaN; the range is empty if there are none
  */
 record Rescaling(
-        double slope, double intercept, Optional<LookupTable> table, int bits, boolean isSigned, int minPadding, int maxPadding) {
+        double slope, double intercept, Optional<LookupTable> table, boolean isSigned, int minPadding, int maxPadding) {
 
     /** Padding is ignored for labels, which may have inherited it from their image. */
     static Rescaling of(DicomFile file, FunctionalGroups groups, int frame, Use use) {
@@ -27,17 +27,16 @@ record Rescaling(
             throw file.refused("it has an invalid rescale slope or intercept: " + slope + " and " + intercept);
         }
         boolean isSigned = file.number(Tag.IS_SIGNED, 0) == 1;
-        int bits = file.number(Tag.BITS_ALLOCATED, 16);
         Optional<LookupTable> table = file.item(Tag.LOOKUP_TABLE)
                 .map(item -> LookupTable.listed(item, Tag.TABLE_DESCRIPTOR, Tag.TABLE_DATA, isSigned));
         int padding = use == Use.LABEL ? -1 : file.number(Tag.PADDING, -1);
         if (padding < 0) {
-            return new Rescaling(slope, intercept, table, bits, isSigned, 0, -1);
+            return new Rescaling(slope, intercept, table, isSigned, 0, -1);
         }
         int limit = file.number(Tag.PADDING_LIMIT, padding);
         int one = isSigned ? (short) padding : padding;
         int other = isSigned ? (short) limit : limit;
-        return new Rescaling(slope, intercept, table, bits, isSigned, Math.min(one, other), Math.max(one, other));
+        return new Rescaling(slope, intercept, table, isSigned, Math.min(one, other), Math.max(one, other));
     }
 
     private static double binary(DataSet holder, Tag tag) {
@@ -49,36 +48,13 @@ record Rescaling(
         return slope % 1 == 0 ? 0 : Math.abs(slope) / 2;
     }
 
-    /** The usual case, in which single precision gives the same values several times faster. */
-    private boolean isExactInFloat() {
-        return bits <= Short.SIZE && slope == 1 && intercept == (short) intercept;
-    }
-
-    float[] apply(int[] stored) {
-        float[] values = new float[stored.length];
+    float apply(int stored) {
+        if (stored >= minPadding && stored <= maxPadding) {
+            return Float.NaN;
+        }
         if (table.isPresent()) {
-            LookupTable entries = table.get();
-            for (int i = 0; i < stored.length; i++) {
-                values[i] = entries.at(stored[i]);
-            }
-        } else if (isExactInFloat()) {
-            float shift = (float) intercept;
-            for (int i = 0; i < stored.length; i++) {
-                values[i] = stored[i] + shift;
-            }
-        } else {
-            long mask = isSigned ? -1 : 0xffff_ffffL;
-            for (int i = 0; i < stored.length; i++) {
-                values[i] = (float) ((stored[i] & mask) * slope + intercept);
-            }
+            return table.get().at(stored);
         }
-        if (minPadding <= maxPadding) {
-            for (int i = 0; i < stored.length; i++) {
-                if (stored[i] >= minPadding && stored[i] <= maxPadding) {
-                    values[i] = Float.NaN;
-                }
-            }
-        }
-    return values;
-}
+        return (float) ((isSigned ? stored : Integer.toUnsignedLong(stored)) * slope + intercept);
+    }
 }

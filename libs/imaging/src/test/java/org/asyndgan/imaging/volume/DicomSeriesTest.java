@@ -247,6 +247,20 @@ class DicomSeriesTest {
         }
 
         @Test
+        void largeSlicesThatAreEncodedDifferently() throws IOException {
+            int[] words = Arrays.copyOf(new int[] {0x7fff, 0x0800, 5}, 256 * 256);
+            new DicomWriter(1, 256, words).whole(0x00280120, 5).write(images("a"));
+            new DicomWriter(2, 256, words).whole(0x00280101, 12).whole(0x00280102, 11).whole(0x00280120, 5).write(images("b"));
+            new DicomWriter(3, 256, words).whole(0x00280101, 12).whole(0x00280102, 11).rescale(0.5, 1).write(images("c"));
+
+            float[][] slices = Slices.read(List.of(folder.resolve("images/p1")), Optional.empty()).channels().getFirst();
+
+            assertThat(slices[0]).startsWith(32767, 2048, Float.NaN, 0);
+            assertThat(slices[1]).startsWith(-1, -2048, Float.NaN, 0);
+            assertThat(slices[2]).startsWith(0.5f, -1023, 3.5f, 1);
+        }
+
+        @Test
         void proneLikeSupine() throws IOException {
             // Columns to the right, rows to the front: the last pixel stored is the upper left one
             image(1, 10).text(0x00200037, "DS", "-1\\0\\0\\0\\-1\\0").write(images("a"));
