@@ -1,7 +1,9 @@
 package org.asyndgan.imaging.inspect;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.IntSummaryStatistics;
@@ -63,6 +65,8 @@ class TurnedMaskRatesTest {
     void findsTurnedMasksWithoutFalseAlarms(String dataset, String rates) {
         Path data =
                 dataset.equals("demo") ? Path.of("../../samples/nuclei") : Path.of(System.getProperty(DATA), dataset);
+
+        assumeTrue(Files.isDirectory(data), "needs " + data);
 
         DatasetFolder.open(data).sites().forEach(this::plantAll);
 
