@@ -24,6 +24,11 @@ install_pytorch() {
         || { echo "SKIPPED: the tests that need PyTorch and nibabel, which could not be installed"; return 1; }
 }
 
+install_dicom_tools() {
+    { command -v plastimatch && command -v dciodvfy; } >/dev/null || install plastimatch dicom3tools \
+        || echo "SKIPPED: the tests that need plastimatch and dciodvfy, which could not be installed"
+}
+
 # Sets MONAI_PYTHON, unless it is set, to an environment that also has ruff and mypy.
 export MONAI_PYTHON=${MONAI_PYTHON:-$logs/monai/bin/python}
 install_monai() {

@@ -144,6 +144,7 @@
             <configuration>
               <sources>
                 <source>src/fixtures/java</source>
+                <source>../libs/imaging/src/fixtures/java</source>
                 <source>../libs/runs/src/fixtures/java</source>
                 <source>../libs/runtime/src/fixtures/java</source>
                 <source>../libs/kafka/src/fixtures/java</source>

@@ -19,7 +19,7 @@ import org.asyndgan.imaging.inspect.DatasetSummary;
 import org.asyndgan.imaging.layout.DatasetFolder;
 import org.asyndgan.imaging.patients.Split;
 import org.asyndgan.imaging.prepared.Preparation;
-import org.asyndgan.imaging.volume.Listing;
+import org.asyndgan.imaging.access.Listing;
 import org.asyndgan.networks.GeneratorPasses;
 import org.asyndgan.nn.backend.Engine;
 import org.asyndgan.nn.network.Network;

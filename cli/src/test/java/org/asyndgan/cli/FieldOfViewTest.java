@@ -41,7 +41,7 @@ import org.asyndgan.imaging.inspect.ProfileChecks;
 import org.asyndgan.imaging.layout.DatasetFolder;
 import org.asyndgan.imaging.prepared.Preparation;
 import org.asyndgan.imaging.prepared.SiteDataset;
-import org.asyndgan.imaging.volume.Listing;
+import org.asyndgan.imaging.access.Listing;
 import org.asyndgan.imaging.volume.Slices;
 import org.asyndgan.nn.network.Network;
 import org.asyndgan.protocol.RunSettings;

@@ -16,14 +16,18 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.Semaphore;
+import java.util.stream.IntStream;
 import javax.imageio.ImageIO;
 import org.asyndgan.base.FloatTensor;
+import org.asyndgan.imaging.annotation.DrawnScan;
 import org.asyndgan.imaging.image.LabelMap;
+import org.asyndgan.imaging.image.RawImage;
 import org.asyndgan.imaging.image.TrainingSample;
 import org.asyndgan.imaging.layout.DatasetFolder;
 import org.asyndgan.imaging.layout.DatasetJson;
@@ -32,6 +36,7 @@ import org.asyndgan.imaging.output.PngFile;
 import org.asyndgan.imaging.patients.HeldOut;
 import org.asyndgan.imaging.scan.Fit;
 import org.asyndgan.imaging.scan.Modality;
+import org.asyndgan.imaging.volume.Slices;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.segmentation.prediction.PictureScale;
 import org.asyndgan.segmentation.prediction.Prediction;
@@ -105,6 +110,26 @@ class PredictionTest {
 
         // A pixel of the mask is two of the image's, so its border may be off by that much.
         assertFindsTheSquare("one.png", SIDE * 3, SIDE * 2, 1);
+    }
+
+    @Test
+    void aSeriesGetsItsMaskAsADicomObjectAndOtherImagesAreNamed() throws IOException {
+        learn(ofVolumes("CT"), 0);
+        Path series = DrawnScan.of(1, 4 * SIDE, 3 * SIDE, 2)
+                .write(images.resolve("p"), (x, y) -> isInside(x / 2, y * 3 / 4) ? BRIGHT_HU : DARK_HU);
+        assertThat(predict().exitCode()).isZero();
+        Slices scan = Slices.read(List.of(series), Optional.empty());
+        RawImage expected = scan.labels(out.resolve("p.nii.gz"), Map.of());
+        assertThat(expected.histogram()[1]).isPositive();
+        scan(2).write(images.resolve("q.nii"));
+
+        for (String kind : List.of("rtstruct", "seg")) {
+            assertThat(predict("--dicom", kind).error()).contains("q.nii is not a DICOM volume", "1 of 2 images");
+
+            RawImage found = scan.labels(out.resolve("p." + kind + ".dcm"), Map.of("label 1", 1));
+            assertThat(IntStream.range(0, found.size())).allMatch(p -> found.at(p) == expected.at(p));
+            assertThat(predict("--dicom", kind).error()).contains("already exist");
+        }
     }
 
     @Test
@@ -288,7 +313,14 @@ class PredictionTest {
 
         public static void main(String[] paths) {
             Path out = Path.of(paths[2]);
-            new Prediction(Path.of(paths[0]), Path.of(paths[1]), out, false, false, PictureScale.UNKNOWN)
+            new Prediction(
+                            Path.of(paths[0]),
+                            Path.of(paths[1]),
+                            out,
+                            false,
+                            false,
+                            PictureScale.UNKNOWN,
+                            Optional.empty())
                     .run(_ -> {}, (_, _) -> {
                         if (Files.exists(out.resolve("one.png"))) {
                             System.out.println("paused");
@@ -355,7 +387,7 @@ class PredictionTest {
         assertThat(predict("--scale=keep", "--overwrite").exitCode()).isZero();
         assertThat(picture("field.png").dice(truth)).isGreaterThan(0.75);
         List<Double> progress = new ArrayList<>();
-        new Prediction(images, weights, out, true, false, PictureScale.KEEP)
+        new Prediction(images, weights, out, true, false, PictureScale.KEEP, Optional.empty())
                 .run(file -> {}, (done, all) -> progress.add(done));
         // The second picture has 7 x 7 windows.
         assertThat(progress).isSorted().contains(1 + 1 / 49.0).endsWith(2.0);
@@ -681,7 +713,7 @@ class PredictionTest {
     }
 
     private List<String> warnings() {
-        return new Prediction(images, weights, out, true, false, PictureScale.UNKNOWN)
+        return new Prediction(images, weights, out, true, false, PictureScale.UNKNOWN, Optional.empty())
                 .run(file -> {}, (done, all) -> {})
                 .warnings();
     }

@@ -43,7 +43,7 @@ import org.asyndgan.imaging.image.TrainingSample;
 import org.asyndgan.imaging.inspect.DatasetSummary;
 import org.asyndgan.imaging.layout.DatasetFolder;
 import org.asyndgan.imaging.prepared.Preparation;
-import org.asyndgan.imaging.volume.Listing;
+import org.asyndgan.imaging.access.Listing;
 import org.asyndgan.imaging.volume.Plane;
 import org.asyndgan.imaging.volume.Slices;
 import org.asyndgan.nn.network.Network;

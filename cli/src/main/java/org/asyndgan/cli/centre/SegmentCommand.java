@@ -1,6 +1,7 @@
 package org.asyndgan.cli.centre;
 
 import java.nio.file.Path;
+import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -8,14 +9,17 @@ import org.asyndgan.cli.option.MainOptions;
 import org.asyndgan.cli.option.WorkerFlags;
 import org.asyndgan.cli.progress.LogFile;
 import org.asyndgan.cli.progress.Screen;
-import org.asyndgan.imaging.volume.Listing;
+import org.asyndgan.imaging.output.dicom.PredictedLabel;
+import org.asyndgan.imaging.access.Listing;
 import org.asyndgan.nn.backend.Engine;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.runs.dataset.SyntheticFolder;
+import org.asyndgan.runs.dataset.Versions;
 import org.asyndgan.runs.plan.RunFolder;
 import org.asyndgan.runtime.checkpoint.NetworkFile;
 import org.asyndgan.segmentation.algorithm.DatasetValidation;
 import org.asyndgan.segmentation.algorithm.SampleFile;
+import org.asyndgan.segmentation.prediction.DicomMasks;
 import org.asyndgan.segmentation.prediction.MaskLegend;
 import org.asyndgan.segmentation.prediction.PictureScale;
 import org.asyndgan.segmentation.prediction.Prediction;
@@ -43,7 +47,7 @@ import picocli.CommandLine.Spec;
             "  ./asyndgan segment --kit kits/segmenter --run nuclei",
             "  ./asyndgan segment --predict new-images --weights runs/demo --out masks"
         })
-@MainOptions({"--kit", "--run", "--predict", "--weights", "--out"})
+@MainOptions({"--kit", "--run", "--predict", "--weights", "--out", "--dicom"})
 public final class SegmentCommand implements Callable<Integer> {
 
     private static final Logger LOG = LoggerFactory.getLogger(SegmentCommand.class);
@@ -75,6 +79,13 @@ public final class SegmentCommand implements Callable<Integer> {
             description = "For --predict: skips the cases that have a mask, unless another network has made it.")
     private boolean skipExisting;
 
+    @Option(
+            names = "--dicom",
+            paramLabel = "KIND",
+            description =
+                    "For --predict: writes the mask of each DICOM series as RTSTRUCT or SEG, for a planning system or a PACS.")
+    private PredictedLabel.Kind dicom;
+
     @Option(names = "--scale", paramLabel = "HOW", description = PictureScale.HELP)
     private PictureScale scale = PictureScale.UNKNOWN;
 
@@ -96,10 +107,15 @@ public final class SegmentCommand implements Callable<Integer> {
             LogFile.anywhere();
             return predict();
         }
-        if (weights != null || out != null || overwrite || skipExisting || scale != PictureScale.UNKNOWN) {
+        if (weights != null
+                || out != null
+                || overwrite
+                || skipExisting
+                || dicom != null
+                || scale != PictureScale.UNKNOWN) {
             throw new ParameterException(
                     spec.commandLine(),
-                    "--weights, --out, --overwrite, --skip-existing and --scale require --predict. Add --predict DIR, or remove them to train.");
+                    "--weights, --out, --overwrite, --skip-existing, --dicom and --scale require --predict. Add --predict DIR, or remove them to train.");
         }
         return SegmentationTrainer.run(
                 flags.start(), skipsDataset ? Optional.empty() : Optional.of(SegmentCommand::writeDataset));
@@ -119,12 +135,17 @@ public final class SegmentCommand implements Callable<Integer> {
     private int predict() {
         Path network = RunFolder.findModel(weights);
         try (Screen screen = Screen.open()) {
-            var prediction = new Prediction(predict, network, out, overwrite, skipExisting, scale);
+            Optional<DicomMasks> objects = Optional.ofNullable(dicom)
+                    .map(kind -> new DicomMasks(kind, Versions.all().get("asyndgan"), Clock.systemDefaultZone()));
+            var prediction = new Prediction(predict, network, out, overwrite, skipExisting, scale, objects);
             var outcome = prediction.run(
                     file -> announce(network, file, screen),
                     (done, all) -> screen.progress(
                             "percent", (long) (100 * done / all), 100, done.intValue() + " of " + all + " images"));
-            if (outcome.masks() > 0) {
+            if (outcome.masks() > 0 && dicom != null) {
+                screen.stage("The " + dicom + " files are in " + out
+                        + ". They are automatic and unapproved, and name their patients as the scans do.");
+            } else if (outcome.masks() > 0) {
                 screen.stage("The masks are in " + out + ", with the values "
                         + outcome.legend().text() + " (" + MaskLegend.FILE_NAME + ")");
                 outcome.legend().legend().notes().forEach(screen::note);

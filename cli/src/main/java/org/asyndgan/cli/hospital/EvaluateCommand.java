@@ -28,7 +28,7 @@ import org.asyndgan.imaging.layout.DatasetFolder;
 import org.asyndgan.imaging.patients.CaseFiles;
 import org.asyndgan.imaging.patients.HeldOut;
 import org.asyndgan.imaging.patients.Split;
-import org.asyndgan.imaging.volume.Listing;
+import org.asyndgan.imaging.access.Listing;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.runs.dataset.DatasetCopies;
 import org.asyndgan.runs.dataset.SyntheticFolder;

@@ -14,7 +14,7 @@ import org.asyndgan.imaging.layout.DatasetFolder;
 import org.asyndgan.imaging.layout.SiteFolder;
 import org.asyndgan.imaging.patients.CaseFiles;
 import org.asyndgan.imaging.patients.Split;
-import org.asyndgan.imaging.volume.Listing;
+import org.asyndgan.imaging.access.Listing;
 
 /** The splits that the sites' workers have stored in a state folder, for an evaluation after their run. */
 public record KnownSplit(Path state) {

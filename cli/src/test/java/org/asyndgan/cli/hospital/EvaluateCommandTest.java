@@ -21,7 +21,7 @@ import org.asyndgan.imaging.patients.Split;
 import org.asyndgan.imaging.prepared.Preparation;
 import org.asyndgan.imaging.prepared.SiteDataset;
 import org.asyndgan.imaging.scan.Modality;
-import org.asyndgan.imaging.volume.Listing;
+import org.asyndgan.imaging.access.Listing;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.runs.dataset.SyntheticFolder;
 import org.asyndgan.runs.dataset.TestSamples;

@@ -21,7 +21,7 @@ import org.asyndgan.imaging.layout.SiteFolder;
 import org.asyndgan.imaging.prepared.CaseCache;
 import org.asyndgan.imaging.problem.DatasetException;
 import org.asyndgan.imaging.problem.Warning;
-import org.asyndgan.imaging.volume.Listing;
+import org.asyndgan.imaging.access.Listing;
 import org.asyndgan.networks.RunNetworks;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.runtime.RunContext;

@@ -7,10 +7,13 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FileErrors;
+import org.asyndgan.imaging.output.dicom.PredictedLabel;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.layout.ScanTree;
 import org.asyndgan.imaging.output.PngFile;
@@ -25,27 +28,45 @@ import org.asyndgan.imaging.scan.ScanFiles;
  * @param network names the weights and the scale in each mask's {@link Watermark}
  */
 record MaskOutput(
-        Path out, ScanTree inputs, MaskLegend legend, String network, boolean overwrite, boolean skipExisting) {
+        Path out,
+        ScanTree inputs,
+        MaskLegend legend,
+        String network,
+        boolean overwrite,
+        boolean skipExisting,
+        Optional<DicomMasks> dicom) {
 
     /** The path of a case's mask below the output folder. */
     Path mask(ScanFiles files) {
-        return inputs.relative(files.first()).resolveSibling(files.name() + (files.isVolume() ? ".nii.gz" : ".png"));
+        String ending = dicom.map(DicomMasks::ending).orElse(files.isVolume() ? ".nii.gz" : ".png");
+        return inputs.relative(files.first()).resolveSibling(files.name() + ending);
     }
 
-    void write(Scan scan, LabelMap mask, StagingFolder staging) {
+    /** Prepares the writing of a case's mask, so that a case which can have none fails before it is segmented. */
+    Consumer<LabelMap> writerOf(ScanTree.Case source, Scan scan, StagingFolder staging) {
+        Optional<PredictedLabel> label = dicom.map(masks -> masks.labelOf(source, scan, legend.classes()));
+        Path target = out.resolve(mask(scan.files()));
+        return mask -> {
+            try {
+                if (label.isPresent()) {
+                    staging.write(target, file -> dicom.orElseThrow().write(file, label.get(), mask, network));
+                } else {
+                    staging.write(out.resolve(MaskLegend.FILE_NAME), file -> Files.write(file, legend.json()));
+                    staging.write(target, file -> writeValues(file, scan, mask));
+                }
+            } catch (IOException | UncheckedIOException e) {
+                throw notWritten(out, e);
+            }
+        };
+    }
+
+    private void writeValues(Path file, Scan scan, LabelMap mask) throws IOException {
         List<Integer> values = legend.legend().values();
         String mark = Watermark.ofPrediction(network, scan, p -> values.get(mask.at(p)));
-        try {
-            staging.write(out.resolve(MaskLegend.FILE_NAME), file -> Files.write(file, legend.json()));
-            staging.write(out.resolve(mask(scan.files())), file -> {
-                if (scan.volume().isPresent()) {
-                    scan.volume().get().writeLabels(file, p -> values.get(mask.at(p)), mark);
-                } else {
-                    PngFile.write(file, mask, values, mark);
-                }
-            });
-        } catch (IOException | UncheckedIOException e) {
-            throw notWritten(out, e);
+        if (scan.volume().isPresent()) {
+            scan.volume().get().writeLabels(file, p -> values.get(mask.at(p)), mark);
+        } else {
+            PngFile.write(file, mask, values, mark);
         }
     }
 

@@ -45,9 +45,16 @@ import org.asyndgan.unet.Segmenter;
  * @param overwrite whether to replace existing masks
  * @param skipExisting whether to keep existing masks unless they are from another network or scale, even with {@code overwrite}
  * @param scale how pictures of another size than the training pictures are scaled
+ * @param dicom empty for masks in NIfTI or PNG
  */
 public record Prediction(
-        Path images, Path weights, Path out, boolean overwrite, boolean skipExisting, PictureScale scale) {
+        Path images,
+        Path weights,
+        Path out,
+        boolean overwrite,
+        boolean skipExisting,
+        PictureScale scale,
+        Optional<DicomMasks> dicom) {
 
     /** A volume whose pixel spacing differs from the network's by more than this factor has another unit. */
     private static final double MAX_SPACING_RATIO = 100;
@@ -57,7 +64,7 @@ public record Prediction(
     private static final int ID_DIGITS = 16;
 
     /**
-     * Writes one mask per case, on the case's grid: {@code CASE.png} or {@code CASE.nii.gz}, in the same subfolder.
+     * Writes one mask per case, on the case's grid: {@code CASE.png}, {@code CASE.nii.gz} or a DICOM object, in the same subfolder.
      * A case that cannot be read
      * or does not fit the network is listed in the result, and does not stop the others.
      *
@@ -82,7 +89,7 @@ public record Prediction(
             ScanTree inputs = findCases(run);
             List<String> failures = new ArrayList<>(inputs.failures());
             String id = file.contentChecksum().substring(0, ID_DIGITS) + scale;
-            var output = new MaskOutput(out, inputs, legend, id, overwrite, skipExisting);
+            var output = new MaskOutput(out, inputs, legend, id, overwrite, skipExisting, dicom);
             List<ScanTree.Case> cases = inputs.cases().stream()
                     .filter(one -> !output.keeps(one.files()))
                     .toList();
@@ -107,13 +114,14 @@ public record Prediction(
                     int before = i;
                     Optional<String> failure = segment(cases.get(i), run, scan -> {
                         check(scan, run, warnings);
+                        Consumer<LabelMap> writer = output.writerOf(cases.get(before), scan, staging);
                         LabelMap mask = segmenter.predict(scan, part -> progress.accept(before + part, cases.size()));
                         differences
                                 .of(scan, mask)
                                 .forEach(warning -> casesByWarning
                                         .computeIfAbsent(warning, first -> new ArrayList<>())
                                         .add(output.mask(scan.files()).toString()));
-                        output.write(scan, mask, staging);
+                        writer.accept(mask);
                     });
                     if (failure.isPresent()) {
                         failures.add(failure.get() + output.setAsideEarlierMask(scans.get(i)));

@@ -9,7 +9,7 @@ import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.image.Resize;
 import org.asyndgan.imaging.inspect.Conventions;
 import org.asyndgan.imaging.scan.Scan;
-import org.asyndgan.imaging.volume.Listing;
+import org.asyndgan.imaging.access.Listing;
 import org.asyndgan.imaging.volume.Slices;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.unet.BrightnessRange;

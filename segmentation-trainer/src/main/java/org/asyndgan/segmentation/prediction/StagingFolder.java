@@ -8,7 +8,7 @@ import org.asyndgan.base.AtomicFile;
 import org.asyndgan.base.FolderTree;
 import org.asyndgan.base.OnExit;
 import org.asyndgan.base.PrivateFiles;
-import org.asyndgan.imaging.volume.Listing;
+import org.asyndgan.imaging.access.Listing;
 
 /** A hidden, private folder in which a mask is written before it gets its name. It is removed even after Ctrl-C. */
 final class StagingFolder implements AutoCloseable {

@@ -34,9 +34,14 @@ public sealed class DataSet permits DicomFile {
             Map.entry("203", "ISO-8859-15"),
             Map.entry("166", "TIS-620"),
             Map.entry("87", "ISO-2022-JP"),
+            Map.entry("149", "EUC-KR"),
+            Map.entry("58", "GB2312"),
             Map.entry("192", "UTF-8"),
             Map.entry("GB18030", "GB18030"),
             Map.entry("GBK", "GBK"));
+
+    /** Begins the sequences by which a text switches to a character set (ISO 2022). */
+    private static final char ESCAPE = 0x1b;
 
     private final Path path;
     private final Map<Tag, Value> values;
@@ -70,6 +75,7 @@ public sealed class DataSet permits DicomFile {
     public Optional<String> text(Tag tag) {
         return Optional.ofNullable(values.get(tag))
                 .map(value -> text(value, charset))
+                .map(text -> text.indexOf(ESCAPE) < 0 ? text : text.replaceAll(ESCAPE + "\\$?[()-].", ""))
                 .filter(text -> !text.isEmpty());
     }
 

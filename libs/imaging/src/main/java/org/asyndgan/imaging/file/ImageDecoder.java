@@ -31,7 +31,7 @@ import org.asyndgan.imaging.image.Dihedral;
 import org.asyndgan.imaging.image.RawImage;
 import org.asyndgan.imaging.volume.DicomPicture;
 import org.asyndgan.imaging.volume.FileFormats;
-import org.asyndgan.imaging.volume.SizeLimits;
+import org.asyndgan.imaging.access.SizeLimits;
 
 /**
  * Decodes the pictures of the {@link FileFormats}, and {@linkplain DicomPicture those in DICOM}.

@@ -22,7 +22,7 @@ import org.asyndgan.imaging.problem.Warning;
 import org.asyndgan.imaging.problem.WarningCode;
 import org.asyndgan.imaging.scan.ScanReading;
 import org.asyndgan.imaging.volume.Plane;
-import org.asyndgan.imaging.volume.SizeLimits;
+import org.asyndgan.imaging.access.SizeLimits;
 
 /**
  * Statistics of a data set, from one pass over all files.

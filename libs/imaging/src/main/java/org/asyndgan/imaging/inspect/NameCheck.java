@@ -22,7 +22,7 @@ import org.asyndgan.imaging.scan.DatasetSettings;
 import org.asyndgan.imaging.scan.Modality;
 import org.asyndgan.imaging.scan.Scan;
 import org.asyndgan.imaging.scan.ScanFiles;
-import org.asyndgan.imaging.volume.Listing;
+import org.asyndgan.imaging.access.Listing;
 
 /** Reports every guess about names with the way to override it, and the names that match nothing. Reads no pixels. */
 public final class NameCheck {

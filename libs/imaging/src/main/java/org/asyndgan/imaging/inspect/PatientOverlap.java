@@ -22,7 +22,7 @@ import org.asyndgan.imaging.patients.PatientNames;
 import org.asyndgan.imaging.patients.Split;
 import org.asyndgan.imaging.problem.Warning;
 import org.asyndgan.imaging.problem.WarningCode;
-import org.asyndgan.imaging.volume.Listing;
+import org.asyndgan.imaging.access.Listing;
 
 /** Detects patient leakage between training and test, within and across sites. */
 final class PatientOverlap {

@@ -12,7 +12,7 @@ import org.asyndgan.imaging.layout.SiteFolder;
 import org.asyndgan.imaging.patients.CaseFiles;
 import org.asyndgan.imaging.problem.Warning;
 import org.asyndgan.imaging.problem.WarningCode;
-import org.asyndgan.imaging.volume.Listing;
+import org.asyndgan.imaging.access.Listing;
 
 /** Finds the masks of one site that fit their images far better when they are transposed, flipped or rotated. */
 final class TurnedMasks {

@@ -21,8 +21,8 @@ import org.asyndgan.imaging.file.StoredImage;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.image.RawImage;
 import org.asyndgan.imaging.problem.DatasetException;
-import org.asyndgan.imaging.volume.Listing;
-import org.asyndgan.imaging.volume.SizeLimits;
+import org.asyndgan.imaging.access.Listing;
+import org.asyndgan.imaging.access.SizeLimits;
 
 /**
  * The label values of masks that have one colour per class. Black is the background.

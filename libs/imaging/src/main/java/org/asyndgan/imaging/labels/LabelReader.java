@@ -13,7 +13,7 @@ import org.asyndgan.imaging.file.StoredImage;
 import org.asyndgan.imaging.image.RawImage;
 import org.asyndgan.imaging.problem.DatasetException;
 import org.asyndgan.imaging.volume.FileFormats;
-import org.asyndgan.imaging.volume.SizeLimits;
+import org.asyndgan.imaging.access.SizeLimits;
 
 /**
  * Converts a site's label files to label values, by one rule for the whole site.

@@ -3,11 +3,11 @@ package org.asyndgan.imaging.labels;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.BitSet;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.imaging.file.ImageDecoder;
 import org.asyndgan.imaging.file.Palette;
@@ -15,7 +15,8 @@ import org.asyndgan.imaging.file.StoredImage;
 import org.asyndgan.imaging.image.RawImage;
 import org.asyndgan.imaging.problem.DatasetException;
 import org.asyndgan.imaging.volume.FileFormats;
-import org.asyndgan.imaging.volume.Listing;
+import org.asyndgan.imaging.access.Listing;
+import org.asyndgan.imaging.volume.SegmentMerger;
 
 /** The label of a picture as a folder with one binary picture per structure, such as {@code CASE/tumour.png}. */
 public final class PictureFolder {
@@ -61,33 +62,21 @@ public final class PictureFolder {
      * Merges the structures into one label. All files must have the given size.
      *
      * @param values the label value of each of the {@link #names}; 0 skips a structure
+     * @param precedence label values; where two structures overlap, the earlier one wins
      * @throws DatasetException ADG-215 if a picture is not a binary mask
      */
-    public Merged merge(Map<String, Integer> values, int height, int width) {
-        List<Mask> masks = names().stream()
+    public SegmentMerger.Merged merge(Map<String, Integer> values, List<Integer> precedence, int height, int width) {
+        var merger = new SegmentMerger(height, width, precedence);
+        names().stream()
                 .filter(name -> values.get(name) != 0)
-                .map(name -> new Mask(name, values.get(name), marked(files.get(name))))
-                .filter(mask -> !mask.pixels().isEmpty())
-                .sorted(Comparator.comparing(mask -> mask.pixels().cardinality()))
-                .toList();
-        RawImage label = painted(masks, height, width);
-        int[] counts = label.histogram();
-        return new Merged(
-                label,
-                masks.stream()
-                        .filter(mask -> counts[mask.value()] == 0)
-                        .map(Mask::name)
-                        .toList());
+                .forEach(name -> merger.add(name, values.get(name), marked(files.get(name))));
+        return merger.merged();
     }
 
-    /** Where masks overlap, the earlier one wins. */
-    private static RawImage painted(List<Mask> masks, int height, int width) {
-        char[] values = new char[height * width];
-        for (Mask mask : masks.reversed()) {
-            mask.pixels().stream().forEach(p -> values[p] = (char) mask.value());
-        }
-        int bits = masks.stream().anyMatch(mask -> mask.value() > 255) ? 16 : 8;
-        return RawImage.grey(height, width, bits, p -> values[p]);
+    /** The number of pixels of these structures; fails like {@link #merge}. */
+    public Map<String, Double> areas(List<String> names) {
+        return names.stream().collect(Collectors.toMap(name -> name, name ->
+                (double) marked(files.get(name)).cardinality()));
     }
 
     /** The pixels that are not black or, with a colour palette, not its first entry. */
@@ -118,13 +107,4 @@ public final class PictureFolder {
         }
         return marked;
     }
-
-    /**
-     * One label for all structures.
-     *
-     * @param hidden the structures whose class has lost all its pixels to others
-     */
-    public record Merged(RawImage label, List<String> hidden) {}
-
-    private record Mask(String name, int value, BitSet pixels) {}
 }

@@ -21,7 +21,7 @@ import org.asyndgan.imaging.patients.HeldOut;
 import org.asyndgan.imaging.patients.Split;
 import org.asyndgan.imaging.problem.DatasetException;
 import org.asyndgan.imaging.problem.WarningCode;
-import org.asyndgan.imaging.volume.Listing;
+import org.asyndgan.imaging.access.Listing;
 
 /**
  * A data set: one folder per site, each with {@code images} and {@code labels}.
@@ -61,7 +61,7 @@ public record DatasetFolder(Path root, List<SiteFolder> sites, List<String> skip
     /** Finds the sites as {@link #open(Path)} does; {@code heldOut} selects the test cases if no manifest does. */
     public static DatasetFolder open(Path root, HeldOut heldOut) {
         requireFolder(root);
-        if (isSite(root)) {
+        if (isSite(root) || isOneExport(root)) {
             return new DatasetFolder(root, List.of(SiteFolder.open(root, heldOut)));
         }
         Optional<Manifest> manifest = ManifestFiles.in(root);
@@ -75,7 +75,8 @@ public record DatasetFolder(Path root, List<SiteFolder> sites, List<String> skip
             OtherLayouts.requireNoCoco(root);
             throw new DatasetException(
                     ErrorCode.NO_IMAGES,
-                    "Folder " + root + " contains no site. A site is a folder with the subfolders images and labels.");
+                    "Folder " + root
+                            + " contains no site. A site is a folder with the subfolders images and labels, or a DICOM export with RTSTRUCT or SEG.");
         }
         if (manifest.isEmpty()) {
             requireNoSplitFolders(root, names);
@@ -85,10 +86,12 @@ public record DatasetFolder(Path root, List<SiteFolder> sites, List<String> skip
         for (String name : names) {
             Path folder = child(root, name);
             requireAllowed(root, NnUnet.site(folder, name));
-            sites.add(SiteFolder.open(folder, heldOut));
+            sites.add(SiteFolder.find(folder, heldOut));
         }
         sites.sort(Comparator.comparing(SiteFolder::name));
-        return new DatasetFolder(root, Structures.numberedAlike(sites), others(root, names));
+        List<SiteFolder> numbered = Structures.numberedAlike(sites);
+        boolean isOfRun = names.stream().anyMatch(name -> SiteFolder.isOfRun(child(root, name)));
+        return new DatasetFolder(root, isOfRun ? numbered : OverlapOrder.applyTo(numbered), others(root, names));
     }
 
     /** Rejects folders named train, val and test, because treating them as sites would train on every split. */
@@ -208,8 +211,12 @@ public record DatasetFolder(Path root, List<SiteFolder> sites, List<String> skip
         List<Path> folders = ManifestFiles.foldersIn(root);
         requireExpectedCase(root);
         folders.forEach(DatasetFolder::requireExpectedCase);
+        // Beside other sites, an export may be what they were converted from, so it must declare itself.
+        boolean hasOthers = folders.stream().anyMatch(DatasetFolder::hasSiteLayout);
         return folders.stream()
-                .filter(DatasetFolder::hasSiteLayout)
+                .filter(folder -> hasSiteLayout(folder)
+                        || ((!hasOthers || !DatasetJson.asWritten(folder).equals(DatasetJson.NONE))
+                                && DicomExport.isOne(folder)))
                 .map(Listing::name)
                 .toList();
     }
@@ -243,6 +250,15 @@ public record DatasetFolder(Path root, List<SiteFolder> sites, List<String> skip
                 || FrozenSite.isOne(folder)
                 || MonaiLabel.in(folder).isPresent()
                 || (Files.isDirectory(folder.resolve("images")) && Files.isDirectory(folder.resolve("labels")));
+    }
+
+    private static boolean isOneExport(Path folder) {
+        return ManifestFiles.foldersIn(folder).stream().noneMatch(DatasetFolder::hasSiteLayout)
+                && ManifestFiles.in(folder)
+                        .filter(manifest -> manifest.has(Manifest.SITE))
+                        .isEmpty()
+                && DicomExport.isOne(folder)
+                && !DicomExport.hasSites(folder);
     }
 
     static void requireFolder(Path folder) {

@@ -1,5 +1,6 @@
 package org.asyndgan.imaging.layout;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,7 +18,7 @@ import org.asyndgan.base.format.Json;
 import org.asyndgan.imaging.names.Names;
 import org.asyndgan.imaging.problem.DatasetException;
 import org.asyndgan.imaging.volume.LabelRounding;
-import org.asyndgan.imaging.volume.Listing;
+import org.asyndgan.imaging.access.Listing;
 import org.asyndgan.imaging.volume.Slices;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
@@ -30,23 +31,29 @@ import tools.jackson.databind.SerializationFeature;
  * @param labels label values by name; an entry with several values is a region, such as the whole tumour
  * @param isInferred whether the labels are not declared but taken from the {@link Structures}, so that any values will do
  * @param matchesLabelsByIndex whether the headers of label volumes are ignored
+ * @param overlapOrder names of classes; where two structures overlap, the earlier one wins. It is stored only if there is one,
+ *     because the text of a {@link FileList} must not change
  */
 public record DatasetJson(
         Map<Integer, String> channelNames,
         Map<String, List<Integer>> labels,
         boolean isInferred,
-        boolean matchesLabelsByIndex) {
+        boolean matchesLabelsByIndex,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> overlapOrder) {
 
     public static final String FILE_NAME = "dataset.json";
     public static final DatasetJson NONE = new DatasetJson(Map.of(), Map.of());
 
+    private static final String OVERLAP_ORDER = "overlap_order";
+
     public DatasetJson {
+        overlapOrder = overlapOrder == null ? List.of() : List.copyOf(overlapOrder);
         channelNames = Collections.unmodifiableMap(new TreeMap<>(channelNames));
         labels = Collections.unmodifiableMap(new LinkedHashMap<>(labels));
     }
 
     public DatasetJson(Map<Integer, String> channelNames, Map<String, List<Integer>> labels) {
-        this(channelNames, labels, false, false);
+        this(channelNames, labels, false, false, List.of());
     }
 
     /**
@@ -93,7 +100,8 @@ public record DatasetJson(
                     channels(root.path(isDecathlon ? "modality" : "channel_names")),
                     labels(root.path("labels")),
                     false,
-                    byIndex.asString("").equals("true"));
+                    byIndex.asString("").equals("true"),
+                    overlapOrder(root.path(OVERLAP_ORDER)));
         } catch (RuntimeException e) {
             throw new DatasetException(
                     ErrorCode.DATASET_JSON_INVALID,
@@ -107,6 +115,13 @@ public record DatasetJson(
         }
     }
 
+    private static List<String> overlapOrder(JsonNode node) {
+        if (!node.isMissingNode() && !(node.isArray() && node.valueStream().allMatch(JsonNode::isString))) {
+            throw new IllegalArgumentException(OVERLAP_ORDER + " must be a list of the names of classes");
+        }
+        return node.valueStream().map(JsonNode::asString).toList();
+    }
+
     private static String reason(Exception e) {
         return e instanceof JacksonException syntax && syntax.getLocation() != null
                 ? "line " + syntax.getLocation().getLineNr() + ", column "
@@ -117,7 +132,7 @@ public record DatasetJson(
     /** Other keys are ignored, so a misspelt one would be too. */
     private static void requireExactKeys(JsonNode root) {
         for (Map.Entry<String, JsonNode> entry : root.properties()) {
-            for (String key : List.of("channel_names", "modality", "labels", Slices.BY_INDEX)) {
+            for (String key : List.of("channel_names", "modality", "labels", Slices.BY_INDEX, OVERLAP_ORDER)) {
                 String written = Names.columnKey(entry.getKey());
                 if (!root.has(key) && written.equalsIgnoreCase(Names.columnKey(key)) && !isUnread(key, root)) {
                     throw new IllegalArgumentException("its key \"" + entry.getKey() + "\" must be spelled " + key);
@@ -134,7 +149,8 @@ public record DatasetJson(
     private static boolean isOfNnUnet(JsonNode root) {
         return root.path("labels").isObject()
                 || root.path("labels").path(0).isString()
-                || Stream.of("channel_names", "modality", Slices.BY_INDEX).anyMatch(root::has);
+                || Stream.of("channel_names", "modality", Slices.BY_INDEX, OVERLAP_ORDER)
+                        .anyMatch(root::has);
     }
 
     /** Reads values by name, or the Decathlon's names by value. */
@@ -211,7 +227,25 @@ public record DatasetJson(
     DatasetJson withClasses(Map<String, Integer> more) {
         Map<String, List<Integer>> all = new LinkedHashMap<>(labels);
         more.forEach((name, value) -> all.putIfAbsent(name, List.of(value)));
-        return new DatasetJson(channelNames, all, false, matchesLabelsByIndex);
+        return withLabels(all, /* isInferred= */ false);
+    }
+
+    DatasetJson withLabels(Map<String, List<Integer>> others, boolean isInferred) {
+        return new DatasetJson(channelNames, others, isInferred, matchesLabelsByIndex, overlapOrder);
+    }
+
+    DatasetJson withOverlapOrder(List<String> order) {
+        return new DatasetJson(channelNames, labels, isInferred, matchesLabelsByIndex, order);
+    }
+
+    /** The label values in the {@link #overlapOrder}. */
+    public List<Integer> overlapValues() {
+        Map<String, Integer> classes = classes();
+        return overlapOrder.stream()
+                .flatMap(name -> Structures.classOf(name, classes).stream())
+                .map(classes::get)
+                .distinct()
+                .toList();
     }
 
     /**

@@ -41,7 +41,8 @@ import org.asyndgan.imaging.patients.Split;
 import org.asyndgan.imaging.patients.Watermark;
 import org.asyndgan.imaging.problem.DatasetException;
 import org.asyndgan.imaging.scan.ScanFiles;
-import org.asyndgan.imaging.volume.Listing;
+import org.asyndgan.imaging.access.Listing;
+import org.asyndgan.imaging.volume.SharedFolder;
 import org.asyndgan.imaging.volume.VolumeFiles;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
@@ -88,8 +89,7 @@ public final class FileList {
     /** Lists cases whose split, patients and classes are settled, so that only a change to their own files counts. */
     static FileList ofSettled(SiteFolder site) {
         DatasetJson own = site.description();
-        var settled =
-                new DatasetJson(own.channelNames(), own.labels(), /* isInferred= */ false, own.matchesLabelsByIndex());
+        DatasetJson settled = own.withLabels(own.labels(), /* isInferred= */ false);
         return of(site, Sha256::ofFile, Map.of(), DatasetJson.NONE, settled);
     }
 
@@ -372,17 +372,17 @@ public final class FileList {
         return byFile;
     }
 
-    /** The entry itself, or the visible files of a folder. */
+    /** The entry itself, the visible files of a folder, or those of one scan in a folder. */
     private static List<Path> filesOf(Path entry) {
         if (!Files.isDirectory(entry)) {
-            return List.of(entry);
+            return SharedFolder.filesOf(entry);
         }
         return Listing.all(entry).stream()
                 .filter(file -> Files.isRegularFile(file) && !Listing.isHidden(file))
                 .toList();
     }
 
-    /** The visible files in the image and label folders, as far as those can be read. */
+    /** The visible files in the image and label folders or in an export, as far as those can be read. */
     private static SortedSet<String> presentFiles(Path folder) {
         SortedSet<String> present = new TreeSet<>();
         var visitor = new SimpleFileVisitor<Path>() {
@@ -405,14 +405,14 @@ public final class FileList {
             }
         };
         try {
-            for (String ending : NnUnet.endings(folder)) {
-                for (String kind : List.of("images", "labels")) {
-                    Files.walkFileTree(
-                            folder.resolve(kind + ending),
-                            Set.of(FileVisitOption.FOLLOW_LINKS),
-                            Integer.MAX_VALUE,
-                            visitor);
-                }
+            List<Path> trees = DicomExport.isOne(folder)
+                    ? List.of(folder)
+                    : NnUnet.endings(folder).stream()
+                            .flatMap(ending ->
+                                    Stream.of(folder.resolve("images" + ending), folder.resolve("labels" + ending)))
+                            .toList();
+            for (Path tree : trees) {
+                Files.walkFileTree(tree, Set.of(FileVisitOption.FOLLOW_LINKS), Integer.MAX_VALUE, visitor);
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);

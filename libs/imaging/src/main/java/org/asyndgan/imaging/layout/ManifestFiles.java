@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.imaging.problem.DatasetException;
-import org.asyndgan.imaging.volume.Listing;
+import org.asyndgan.imaging.access.Listing;
 
 /**
  * Finds the {@link Manifest} that governs a site. A manifest may leave out patients who must not be used, so one that

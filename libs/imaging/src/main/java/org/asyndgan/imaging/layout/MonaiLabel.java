@@ -4,7 +4,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.asyndgan.imaging.scan.ScanFiles;
-import org.asyndgan.imaging.volume.Listing;
+import org.asyndgan.imaging.access.Listing;
 
 /**
  * The folders of MONAI Label, which stores the labels that a person has submitted in {@code labels/final}. Their siblings, such

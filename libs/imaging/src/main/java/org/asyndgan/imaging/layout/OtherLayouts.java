@@ -11,7 +11,7 @@ import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.format.Json;
 import org.asyndgan.imaging.problem.DatasetException;
 import org.asyndgan.imaging.scan.ScanFiles;
-import org.asyndgan.imaging.volume.Listing;
+import org.asyndgan.imaging.access.Listing;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;

@@ -23,7 +23,7 @@ import org.asyndgan.imaging.scan.ScanReading;
 import org.asyndgan.imaging.volume.DicomPicture;
 import org.asyndgan.imaging.volume.DicomScan;
 import org.asyndgan.imaging.volume.FileFormats;
-import org.asyndgan.imaging.volume.Listing;
+import org.asyndgan.imaging.access.Listing;
 import org.asyndgan.imaging.volume.VolumeFiles;
 
 /**

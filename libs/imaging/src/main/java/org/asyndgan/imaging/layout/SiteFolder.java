@@ -17,10 +17,10 @@ import org.asyndgan.imaging.patients.CaseFiles;
 import org.asyndgan.imaging.patients.HeldOut;
 import org.asyndgan.imaging.patients.Split;
 import org.asyndgan.imaging.problem.DatasetException;
-import org.asyndgan.imaging.volume.Listing;
+import org.asyndgan.imaging.access.Listing;
 
 /**
- * One site's folder: {@code images/NAME.ext} and {@code labels/NAME.ext}, the layout of {@link NnUnet} or {@link MonaiLabel}, or a {@link FrozenSite}.
+ * One site's folder: {@code images/NAME.ext} and {@code labels/NAME.ext}, the layout of {@link NnUnet} or {@link MonaiLabel}, a {@link DicomExport}, or a {@link FrozenSite}.
  *
  * <p>A {@code manifest.csv} in the folder or its parent selects the images and defines the split. Otherwise nnU-Net's
  * test folders or {@link HeldOut} define it.
@@ -52,7 +52,7 @@ public record SiteFolder(
     }
 
     /**
-     * Finds the cases of a site. It reads pictures to find {@code NearDuplicates}, but no volumes or labels.
+     * Finds the cases of a site. It reads pictures to find {@code NearDuplicates}, and a sample of the labels, but no scans.
      *
      * @throws DatasetException ADG-203, 204, 212 or 213 if the folders, files or manifest are invalid, or if
      *     one person may count as several patients
@@ -63,6 +63,18 @@ public record SiteFolder(
 
     /** Like {@link #open(Path)}; {@code heldOut} selects the test cases if the folder does not. */
     public static SiteFolder open(Path folder, HeldOut heldOut) {
+        SiteFolder site = find(folder, heldOut);
+        return isOfRun(folder) ? site : OverlapOrder.applyTo(List.of(site)).getFirst();
+    }
+
+    /** Whether a run has listed the folder's cases, and so has settled their {@link OverlapOrder} too. */
+    static boolean isOfRun(Path folder) {
+        return FrozenSite.isOne(folder)
+                || ManifestFiles.ofSite(folder).filter(Manifest::isOfRun).isPresent();
+    }
+
+    /** Opens a site, but does not measure its structures. */
+    static SiteFolder find(Path folder, HeldOut heldOut) {
         DatasetFolder.requireFolder(folder);
         if (FrozenSite.isOne(folder)) {
             return new FrozenSite(folder).open();
@@ -76,7 +88,12 @@ public record SiteFolder(
                             + " site's images and labels.");
         }
         DatasetFolder.requireExpectedCase(folder);
-        return new SiteScanner(folder, ManifestFiles.ofSite(folder)).scan(Listing.name(called), heldOut);
+        return FoundCases.in(folder, Listing.name(called), ManifestFiles.ofSite(folder))
+                .toSite(NnUnet.site(folder, Listing.name(called)), heldOut);
+    }
+
+    SiteFolder with(DatasetJson other) {
+        return new SiteFolder(path, name, cases, labelMapping, other, skipped);
     }
 
     public SiteFolder with(LabelMapping mapping) {

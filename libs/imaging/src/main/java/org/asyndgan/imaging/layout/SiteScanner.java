@@ -15,30 +15,23 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.asyndgan.base.ErrorCode;
+import org.asyndgan.imaging.annotation.DicomLabels;
 import org.asyndgan.imaging.labels.ColourTable;
-import org.asyndgan.imaging.labels.LabelMapping;
 import org.asyndgan.imaging.labels.PictureFolder;
 import org.asyndgan.imaging.patients.CaseFiles;
-import org.asyndgan.imaging.patients.HeldOut;
-import org.asyndgan.imaging.patients.NearDuplicates;
-import org.asyndgan.imaging.patients.PatientCheck;
-import org.asyndgan.imaging.patients.PatientGroups;
 import org.asyndgan.imaging.patients.Split;
-import org.asyndgan.imaging.patients.Watermark;
 import org.asyndgan.imaging.problem.DatasetException;
 import org.asyndgan.imaging.scan.ScanFiles;
 import org.asyndgan.imaging.volume.FileFormats;
-import org.asyndgan.imaging.volume.Listing;
+import org.asyndgan.imaging.access.Listing;
 import org.asyndgan.imaging.volume.VolumeFiles;
 
 /** Matches a site's images and labels by {@linkplain LabelPairing base name}, and counts skipped files. Use only once. */
 final class SiteScanner {
 
     private final Path folder;
-    private final Optional<Manifest> manifest;
-    private final boolean isOfRun;
     private final Optional<MonaiLabel> monai;
-    private final SkippedFiles.Count skipped = new SkippedFiles.Count();
+    private final SkippedFiles.Count skipped;
     private final List<Path> unsupported = new ArrayList<>();
 
     /** The case's name for each DICOM series that lies in a subfolder of its case. */
@@ -48,17 +41,20 @@ final class SiteScanner {
     private final Map<String, ScanFiles> images;
     private final DatasetJson declared;
 
-    /** Lists a site's folder; the manifest has only that site's rows. */
-    SiteScanner(Path folder, Optional<Manifest> manifest) {
+    SiteScanner(Path folder, DatasetJson declared, SkippedFiles.Count skipped) {
         this.folder = folder;
-        this.manifest = manifest;
-        this.isOfRun = manifest.filter(Manifest::isOfRun).isPresent();
+        this.skipped = skipped;
         this.monai = MonaiLabel.in(folder);
-        this.declared = isOfRun ? DatasetJson.asWritten(folder) : DatasetJson.in(folder);
+        this.declared = declared;
         List<Path> imageFiles = entries("images");
         Map<String, Path> byName = new TreeMap<>();
+        var references = new ReferencedImages(imageFiles);
         for (Path label : withPictureFolders(entries("labels"), imageFiles)) {
-            String name = ScanFiles.baseName(label).orElse(Listing.name(label));
+            String name = references
+                    .of(label)
+                    .map(image -> caseName(image, imageFiles))
+                    .or(() -> ScanFiles.baseName(label))
+                    .orElse(Listing.name(label));
             Path duplicate = byName.put(name, label);
             if (duplicate != null) {
                 throw ScanFiles.duplicate(duplicate, label);
@@ -94,13 +90,28 @@ final class SiteScanner {
         return Stream.concat(labelFiles.stream(), folders.stream()).toList();
     }
 
+    /** Of several numbered images with one stem, each is a channel. */
+    private String caseName(Path image, List<Path> all) {
+        String name = baseName(image);
+        String stem = name.replaceFirst("_000\\d$", "");
+        boolean isChannel = !stem.equals(name)
+                && (NnUnet.isOne(folder)
+                        || all.stream()
+                                        .map(Listing::name)
+                                        .filter(other -> other.startsWith(stem + "_000"))
+                                        .count()
+                                > 1);
+        return isChannel ? stem : name;
+    }
+
     private String baseName(Path image) {
         return nested.containsKey(image)
                 ? nested.get(image)
                 : ScanFiles.baseName(image).orElseThrow();
     }
 
-    SiteFolder scan(String called, HeldOut heldOut) {
+    /** Returns all cases, or those that a manifest lists. */
+    List<CaseFiles> cases(Optional<Manifest> manifest) {
         if (images.isEmpty()) {
             throw new DatasetException(
                     ErrorCode.NO_IMAGES,
@@ -109,49 +120,7 @@ final class SiteScanner {
                                     .map(SiteScanner::howToConvert)
                                     .orElse(". The supported formats are " + FileFormats.names() + "."));
         }
-        List<CaseFiles> found = NearDuplicates.grouped(PatientGroups.byDicomId(
-                manifest.isPresent() ? PatientGroups.byName(real(listed(called, manifest.get()))) : real(paired())));
-        if (!isOfRun) {
-            PatientCheck.requireDistinct(NnUnet.site(folder, called), found);
-        }
-        Set<String> tested = heldOut.ofSite(
-                NnUnet.site(folder, called),
-                found.stream().filter(files -> files.split() == null).toList());
-        List<CaseFiles> cases = found.stream()
-                .map(files -> files.split() != null
-                        ? files
-                        : files.with(tested.contains(files.group()) ? Split.TEST : Split.TRAIN))
-                .toList();
-        return new SiteFolder(
-                folder,
-                NnUnet.site(folder, called),
-                cases,
-                LabelMapping.NONE,
-                Structures.infer(
-                        declared.withClasses(
-                                ColourTable.in(folder).map(ColourTable::names).orElse(Map.of())),
-                        cases),
-                skipped.total(manifest.map(Manifest::unusedColumns).orElse(List.of())));
-    }
-
-    /** Skips the cases that AsynDGAN has made, before anything splits or counts them. */
-    private List<CaseFiles> real(List<CaseFiles> cases) {
-        List<CaseFiles> real = new ArrayList<>();
-        for (CaseFiles files : cases) {
-            switch (Watermark.originOf(files)) {
-                case USER -> real.add(files);
-                case UNDECIDED -> skipped.addUndecided(files.name());
-                case OWN_OUTPUT -> skipped.addOwnOutput(files.name());
-            }
-        }
-        if (real.isEmpty()) {
-            throw new DatasetException(
-                    ErrorCode.NO_IMAGES,
-                    "All " + cases.size() + " cases in " + folder + " " + SkippedFiles.OWN_OUTPUT
-                            + " Use a folder with real cases instead, or move this one away from the other sites. "
-                            + SkippedFiles.HOW_TO_USE);
-        }
-        return real;
+        return manifest.map(this::listed).orElseGet(this::paired);
     }
 
     /** Returns all cases. Their split is null unless their folder implies one. */
@@ -268,15 +237,8 @@ final class SiteScanner {
     }
 
     /** Returns the cases that a manifest lists. A row names a case or the file of any of its channels. */
-    private List<CaseFiles> listed(String site, Manifest manifest) {
+    private List<CaseFiles> listed(Manifest manifest) {
         List<Manifest.Row> rows = manifest.rows();
-        if (rows.isEmpty()) {
-            throw new DatasetException(
-                    ErrorCode.NO_IMAGES,
-                    "Manifest " + manifest.path() + " lists no images for site " + site
-                            + (manifest.sites().isEmpty() ? "" : ", only for " + Listing.some(manifest.sites()))
-                            + ". Add its images under the name of its folder, or remove the manifest to use all files.");
-        }
         Map<String, ScanFiles> byFile = new HashMap<>(images);
         images.values().forEach(scan -> scan.files().values().forEach(file -> byFile.put(Listing.name(file), scan)));
         List<CaseFiles> cases = new ArrayList<>();
@@ -333,7 +295,7 @@ final class SiteScanner {
                         ErrorCode.NO_IMAGES,
                         "Folder " + folder + " has no folder " + inside.getFileName()
                                 + ". A site folder contains images/NAME"
-                                + " and labels/NAME, paired by name, such as images/a.nii.gz and labels/a.nii.gz.");
+                                + " and labels/NAME, paired by name, such as images/a.nii.gz and labels/a.nii.gz, or DICOM scans with their RTSTRUCT or SEG.");
             }
             for (Path entry : Listing.all(inside)) {
                 if (monai.isPresent() && isExpected(entry)) {
@@ -352,6 +314,8 @@ final class SiteScanner {
                                     || VolumeFiles.baseName(file).isEmpty())
                             .filter(file -> !FileFormats.isPartOfVolume(file))
                             .forEach(skipped::addInside);
+                } else if (kind.equals("labels") && DicomLabels.isOne(entry)) {
+                    entries.add(Listing.requireDecodable(entry));
                 } else {
                     unsupported.add(entry);
                 }

@@ -14,7 +14,7 @@ import org.asyndgan.base.CodedException;
 import org.asyndgan.imaging.problem.Warning;
 import org.asyndgan.imaging.problem.WarningCode;
 import org.asyndgan.imaging.scan.ScanFiles;
-import org.asyndgan.imaging.volume.Listing;
+import org.asyndgan.imaging.access.Listing;
 
 /**
  * Counts the ignored entries of a site's folder for reporting.
@@ -63,6 +63,9 @@ public record SkippedFiles(
         OTHER_TYPE("of other types"),
         NOT_LISTED("not listed in the manifest"),
         UNLABELLED("without a final label"),
+        UNREFERENCED("scans without RTSTRUCT or SEG"),
+        /** A dose, a plan or any other file of a DICOM export. */
+        EXPORTED("that are neither scans nor labels"),
         BESIDE("outside images and labels");
 
         private final String words;
@@ -136,15 +139,14 @@ public record SkippedFiles(
                             + " names."));
         }
         if (!images.isEmpty()) {
-            warnings.add(
-                    new Warning(
-                            WarningCode.SKIPPED_FILES,
-                            "Site " + site + ": " + images.size() + " files or folders with images are skipped ("
-                                    + Listing.some(images.stream()
-                                            .map(Listing::name)
-                                            .distinct()
-                                            .toList())
-                                    + "). A case needs an image and a label in their folders, and a line in the manifest, if any."));
+            warnings.add(new Warning(
+                    WarningCode.SKIPPED_FILES,
+                    "Site " + site + ": " + images.size() + " files or folders with images are skipped ("
+                            + Listing.some(images.stream()
+                                    .map(Listing::name)
+                                    .distinct()
+                                    .toList())
+                            + "). A case needs an image and a label, and a line in the manifest, if any."));
         }
         return warnings;
     }
@@ -157,11 +159,12 @@ public record SkippedFiles(
         if (folders.isEmpty()) {
             return List.of();
         }
-        return List.of(new Warning(
-                WarningCode.SKIPPED_FILES,
-                "The folders " + String.join(", ", folders)
-                        + " contain images but are skipped. A site needs the subfolders"
-                        + " images and labels, and lines in the manifest, if any."));
+        return List.of(
+                new Warning(
+                        WarningCode.SKIPPED_FILES,
+                        "The folders " + String.join(", ", folders)
+                                + " contain images but are skipped. A site needs the subfolders"
+                                + " images and labels, or a DICOM export and a dataset.json, and lines in the manifest, if any."));
     }
 
     private static boolean holdsImages(Path entry, int depth) {
@@ -205,6 +208,18 @@ public record SkippedFiles(
         void addUnlabelled(Path image) {
             add(Reason.UNLABELLED);
             images.add(image);
+        }
+
+        void addUnreferenced(Path scan) {
+            add(Reason.UNREFERENCED);
+            images.add(scan);
+        }
+
+        void addExported(Path file) {
+            if (!Listing.name(file).matches("(?i)manifest\\.csv|dataset\\.json")) {
+                Reason reason = reason(file);
+                add(reason == Reason.OTHER_TYPE ? Reason.EXPORTED : reason);
+            }
         }
 
         private void add(Reason reason) {

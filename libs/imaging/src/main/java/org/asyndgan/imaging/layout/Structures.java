@@ -22,7 +22,7 @@ import org.asyndgan.imaging.volume.SlicerSegments;
 import org.asyndgan.imaging.volume.VolumeFiles;
 
 /**
- * Assigns named structures, which are the files of a label folder or the segments of a 3D Slicer file, to classes.
+ * Assigns named structures, which are the files of a label folder or the segments of a 3D Slicer or DICOM file, to classes.
  *
  * <p>If {@code dataset.json} lists classes, other structures are skipped. Otherwise each structure is a class, with the
  * value that it has at the other sites or in the run.
@@ -102,6 +102,18 @@ public final class Structures {
         return values;
     }
 
+    /** The class of each of a case's segments that is not skipped. */
+    static Map<String, String> classes(CaseFiles files, DatasetJson description) {
+        Map<String, Integer> classes = description.classes();
+        Map<String, String> bySegment = new TreeMap<>();
+        for (String segment : segments(files)) {
+            classOf(name(files, segment), classes)
+                    .filter(name -> classes.get(name) != 0)
+                    .ifPresent(name -> bySegment.put(segment, name));
+        }
+        return bySegment;
+    }
+
     private static List<String> segments(CaseFiles files) {
         return files.scan().isVolume()
                 ? VolumeFiles.segmentNames(files.label())
@@ -159,13 +171,7 @@ public final class Structures {
         if (!own.isInferred()) {
             return site;
         }
-        return new SiteFolder(
-                site.path(),
-                site.name(),
-                site.cases(),
-                site.labelMapping(),
-                numbered(own, own.labels().keySet(), classes),
-                site.skipped());
+        return site.with(numbered(own, own.labels().keySet(), classes));
     }
 
     /** Appends the names that are not yet classes, alphabetically. */
@@ -193,6 +199,6 @@ public final class Structures {
                 classOf(name, classes).ifPresent(found -> labels.put(found, List.of(classes.get(found))));
             }
         }
-        return new DatasetJson(description.channelNames(), labels, true, description.matchesLabelsByIndex());
+        return description.withLabels(labels, /* isInferred= */ true);
     }
 }

@@ -26,7 +26,7 @@ import org.asyndgan.imaging.scan.DatasetSettings;
 import org.asyndgan.imaging.scan.IntensityCurve;
 import org.asyndgan.imaging.scan.ScanFiles;
 import org.asyndgan.imaging.volume.FileFormats;
-import org.asyndgan.imaging.volume.Listing;
+import org.asyndgan.imaging.access.Listing;
 import org.asyndgan.imaging.volume.Slices;
 
 /** A folder of label files without images. They are read at the scale of a run, and their images are written on their own grids. */

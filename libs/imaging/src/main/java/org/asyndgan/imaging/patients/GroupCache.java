@@ -13,7 +13,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.asyndgan.base.PrivateFiles;
 import org.asyndgan.base.Sha256;
-import org.asyndgan.imaging.file.FileMemo;
+import org.asyndgan.imaging.access.FileMemo;
 
 /**
  * Remembers the {@link NearDuplicates} of an unchanged list of cases across processes. An entry is named by a hash and holds only

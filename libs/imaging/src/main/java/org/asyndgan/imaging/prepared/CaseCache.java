@@ -30,11 +30,12 @@ import org.asyndgan.base.Parallel;
 import org.asyndgan.base.PrivateFiles;
 import org.asyndgan.base.Progress;
 import org.asyndgan.base.Sha256;
-import org.asyndgan.imaging.file.FileMemo;
+import org.asyndgan.imaging.access.FileMemo;
 import org.asyndgan.imaging.image.Resize;
 import org.asyndgan.imaging.layout.SiteFolder;
 import org.asyndgan.imaging.patients.CaseFiles;
 import org.asyndgan.imaging.scan.DatasetSettings;
+import org.asyndgan.imaging.volume.SharedFolder;
 import org.asyndgan.imaging.volume.VolumeFiles;
 import tools.jackson.core.JacksonException;
 
@@ -47,7 +48,7 @@ import tools.jackson.core.JacksonException;
 public final class CaseCache {
 
     /** Raise it with any change to how cases are read, surveyed, prepared or stored. */
-    private static final int FORMAT = 15;
+    private static final int FORMAT = 16;
 
     /** Disk space that is left for snapshots and the audit log. */
     private static final long RESERVE_BYTES = 512L << 20;
@@ -263,7 +264,9 @@ public final class CaseCache {
         List<Path> paths = new ArrayList<>(file.scan().files().values());
         paths.add(file.label());
         Map<Path, String> contents = new TreeMap<>();
-        for (Path path : paths) {
+        for (Path path : paths.stream()
+                .flatMap(entry -> SharedFolder.filesOf(entry).stream())
+                .toList()) {
             try (Stream<Path> inside = Files.walk(path, FileVisitOption.FOLLOW_LINKS)) {
                 for (Path part : inside.filter(Files::isRegularFile)
                         .filter(Files::isReadable)

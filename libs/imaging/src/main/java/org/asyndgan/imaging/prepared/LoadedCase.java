@@ -26,7 +26,7 @@ import org.asyndgan.imaging.scan.Scan;
 import org.asyndgan.imaging.scan.ScanReading;
 import org.asyndgan.imaging.volume.FileFormats;
 import org.asyndgan.imaging.volume.Plane;
-import org.asyndgan.imaging.volume.SizeLimits;
+import org.asyndgan.imaging.access.SizeLimits;
 
 /**
  * A decoded case at native resolution.
@@ -83,6 +83,7 @@ public record LoadedCase(
                     .labels(
                             file.label(),
                             Structures.values(file, site.description()),
+                            site.description().overlapValues(),
                             site.description().matchesLabelsByIndex());
             return mapped(site, file, scan, label, scan.volume().orElseThrow().hiddenSegments(), false, false);
         }
@@ -90,7 +91,11 @@ public record LoadedCase(
             PictureFolder structures = PictureFolder.of(file.label());
             structures.files().forEach(label -> requireSameSize(file.image(), label));
             Scan scan = Scan.read(file.scan(), reading);
-            var merged = structures.merge(Structures.values(file, site.description()), scan.height(), scan.width());
+            var merged = structures.merge(
+                    Structures.values(file, site.description()),
+                    site.description().overlapValues(),
+                    scan.height(),
+                    scan.width());
             return mapped(site, file, scan, merged.label(), merged.hidden(), scan.isTurned(), false);
         }
         if (!isLabelAPicture) {

@@ -91,6 +91,7 @@ public final class Preparation {
                         classes.values(),
                         labels.rule(),
                         site.description().matchesLabelsByIndex(),
+                        site.description().overlapValues(),
                         new TreeMap<>(site.description().classes()))
                 .toString();
     }

@@ -17,7 +17,7 @@ import org.asyndgan.imaging.names.Names;
 import org.asyndgan.imaging.problem.DatasetException;
 import org.asyndgan.imaging.volume.DicomPicture;
 import org.asyndgan.imaging.volume.FileFormats;
-import org.asyndgan.imaging.volume.Listing;
+import org.asyndgan.imaging.access.Listing;
 import org.asyndgan.imaging.volume.VolumeFiles;
 
 /**

@@ -1,5 +1,7 @@
 package org.asyndgan.imaging.volume;
 
+import org.asyndgan.imaging.dicom.FunctionalGroups;
+import org.asyndgan.imaging.dicom.DicomFrames;
 import java.util.Set;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.imaging.dicom.Conversions;
@@ -61,7 +63,7 @@ enum DicomContent {
     /** Returns the frames of an image, or fails with ADG-206 if they are not simply its slices or pictures. */
     static DicomFrames frames(DicomFile file) {
         if (file.has(Tag.SEGMENTATION_TYPE)) {
-            throw file.refused(DicomSlice.SEGMENTATION);
+            throw file.refused(DicomSlice.LABEL);
         }
         if (file.text(Tag.IMAGE_TYPE).orElse("").contains("MOSAIC")) {
             throw file.refused("it is a mosaic, with many slices in one picture. Convert its series to NIfTI with "

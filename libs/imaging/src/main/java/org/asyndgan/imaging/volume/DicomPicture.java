@@ -1,5 +1,7 @@
 package org.asyndgan.imaging.volume;
 
+import org.asyndgan.imaging.dicom.FunctionalGroups;
+import org.asyndgan.imaging.dicom.DicomFrames;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.DoubleSummaryStatistics;

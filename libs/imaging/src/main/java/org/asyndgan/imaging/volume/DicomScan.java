@@ -1,5 +1,9 @@
 package org.asyndgan.imaging.volume;
 
+import org.asyndgan.imaging.annotation.References;
+import org.asyndgan.imaging.dicom.FunctionalGroups;
+import org.asyndgan.imaging.dicom.DicomFrames;
+import org.asyndgan.imaging.access.Listing;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,6 +41,7 @@ public final class DicomScan {
     private final Path entry;
     private final String name;
     private final List<Source> parts;
+    private final Set<String> instances;
 
     private DicomScan(Path entry, List<Header> headers) {
         Source first = headers.getFirst().source();
@@ -49,6 +54,8 @@ public final class DicomScan {
                 + Listing.name(first.file()).replaceFirst("\\.dcm$", "")
                 + (first.frame() > 1 ? "-frame" + first.frame() : "");
         this.parts = headers.stream().map(Header::source).toList();
+        this.instances =
+                headers.stream().flatMap(header -> header.instance().stream()).collect(Collectors.toUnmodifiableSet());
     }
 
     /**
@@ -86,19 +93,24 @@ public final class DicomScan {
         return parts.stream().map(Source::file).distinct().toList();
     }
 
+    /** Reads the identifiers by which a label may refer to the scan. */
+    public References identifiers() {
+        return References.ofScan(instances, DicomFile.read(parts.getFirst().file()));
+    }
+
     /** The slices by the names of their files, and then by frame. */
     List<Source> parts() {
         return parts;
     }
 
     /** The slices in the order of the volume that {@link DicomSeries#read} makes. Reads all headers again, and fails like it. */
-    List<Source> sources() {
+    public List<Source> sources() {
         return DicomSeries.of(this).slices().stream().map(DicomSlice::source).toList();
     }
 
-    /** The DICOM files of a folder by name, or the entry itself if it is one. */
+    /** The DICOM files of a folder by name, those of a scan in a {@link SharedFolder}, or the entry itself if it is one. */
     static Stream<Path> filesOf(Path entry) {
-        return (Files.isDirectory(entry) ? Listing.of(entry) : List.of(entry))
+        return (Files.isDirectory(entry) ? Listing.of(entry) : SharedFolder.filesOf(entry))
                 .stream()
                         .filter(file -> Files.isRegularFile(file)
                                 && !Listing.name(file).equalsIgnoreCase("DICOMDIR")
@@ -167,7 +179,7 @@ public final class DicomScan {
      *
      * @param frame its number from 1 in a multi-frame file, as references give it; 0 in a single-frame file
      */
-    record Source(Path file, int frame) {
+    public record Source(Path file, int frame) {
 
         /** The index for {@link DicomFrames} and {@link FunctionalGroups}. */
         int index() {
@@ -185,6 +197,7 @@ public final class DicomScan {
     private record Header(
             Source source,
             boolean hasPixels,
+            Optional<String> instance,
             Optional<String> number,
             String series,
             String stack,
@@ -232,6 +245,7 @@ public final class DicomScan {
             return new Header(
                     source,
                     file.has(Tag.ROWS),
+                    file.text(Tag.SOP_INSTANCE),
                     file.text(Tag.SERIES_NUMBER),
                     file.text(Tag.SERIES).orElse(""),
                     isAlone

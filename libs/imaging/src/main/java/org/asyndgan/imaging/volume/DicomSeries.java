@@ -1,5 +1,10 @@
 package org.asyndgan.imaging.volume;
 
+import org.asyndgan.imaging.dicom.FunctionalGroups;
+import org.asyndgan.imaging.dicom.DicomFrames;
+import org.asyndgan.imaging.space.Vector;
+import org.asyndgan.imaging.access.SizeLimits;
+import org.asyndgan.imaging.access.Listing;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -47,7 +52,9 @@ final class DicomSeries {
         @Override
         public Optional<String> baseName(Path entry) {
             Optional<String> name =
-                    Files.isDirectory(entry) ? Optional.of(Listing.name(entry)) : VolumeFormat.without("\\.dcm", entry);
+                    Files.isDirectory(entry) || SharedFolder.scanOf(entry).isPresent()
+                            ? Optional.of(Listing.name(entry))
+                            : VolumeFormat.without("\\.dcm", entry);
             if (name.isEmpty() && (DicomPicture.isOne(entry) || isMultiFrame(entry))) {
                 return Optional.of(Listing.name(entry));
             }
@@ -125,12 +132,8 @@ final class DicomSeries {
         List<String> modalities = DicomScan.filesOf(entry)
                 .flatMap(file -> DicomFile.read(file).text(Tag.MODALITY).stream())
                 .toList();
-        if (modalities.contains("RTSTRUCT")) {
-            return "it contains contours (RTSTRUCT) but no pixels. Replace it by the masks of plastimatch convert --input FILE"
-                    + " --referenced-ct images/CASE --output-prefix labels/CASE --prefix-format nii.gz, or by those of dcmrtstruct2nii";
-        }
-        return modalities.contains("SEG")
-                ? DicomSlice.SEGMENTATION
+        return modalities.contains("RTSTRUCT") || modalities.contains("SEG")
+                ? DicomSlice.LABEL
                 : "none of its files is a DICOM image, apart from any doses, localisers and screen captures. Export the scan itself";
     }
 

@@ -1,5 +1,9 @@
 package org.asyndgan.imaging.volume;
 
+import org.asyndgan.imaging.dicom.FunctionalGroups;
+import org.asyndgan.imaging.dicom.DicomFrames;
+import org.asyndgan.imaging.space.Vector;
+import org.asyndgan.imaging.access.Listing;
 import java.util.Arrays;
 import java.util.Optional;
 import org.asyndgan.imaging.dicom.DicomFile;
@@ -22,9 +26,8 @@ record DicomSlice(
         Optional<Place> place,
         double[] spacing) {
 
-    static final String SEGMENTATION =
-            "it is a segmentation object (DICOM SEG), which is not supported. Convert it with"
-                    + " segimage2itkimage --inputDICOM FILE --outputDirectory labels/CASE of dcmqi, and keep the meta.json that it writes";
+    static final String LABEL =
+            "it is an RTSTRUCT or a SEG, which labels a scan but shows none. Put the scan in its place";
 
     /**
      * The image plane (PS3.3, C.7.6.2.1.1).

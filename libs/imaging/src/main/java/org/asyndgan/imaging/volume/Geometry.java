@@ -1,5 +1,7 @@
 package org.asyndgan.imaging.volume;
 
+import org.asyndgan.imaging.space.VoxelGrid;
+import org.asyndgan.imaging.space.Vector;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
@@ -117,6 +119,17 @@ final class Geometry {
 
     double[] at(int[] voxel) {
         return Vector.plus(Vector.plus(corners[voxel[2]], voxel[0], axes[0]), voxel[1], axes[1]);
+    }
+
+    /** The grid of a tall image whose columns, rows and slices an order maps to these axes. */
+    VoxelGrid voxelGrid(AxisOrder order) {
+        int[] steps = new int[3];
+        int stride = 1;
+        for (int n = 0; n < 3; n++) {
+            steps[order.axis(n)] = order.isReversed(n) ? -stride : stride;
+            stride *= size[order.axis(n)];
+        }
+        return new VoxelGrid(size, axes, corners, steps);
     }
 
     double spacing(int axis) {

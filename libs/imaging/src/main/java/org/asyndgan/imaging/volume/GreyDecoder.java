@@ -1,5 +1,6 @@
 package org.asyndgan.imaging.volume;
 
+import org.asyndgan.imaging.dicom.DicomFrames;
 import java.nio.ByteBuffer;
 
 /**

@@ -1,5 +1,6 @@
 package org.asyndgan.imaging.volume;
 
+import org.asyndgan.imaging.space.Vector;
 import java.io.IOException;
 import java.nio.ByteOrder;
 import java.nio.file.Path;

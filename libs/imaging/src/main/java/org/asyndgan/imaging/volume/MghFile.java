@@ -1,5 +1,6 @@
 package org.asyndgan.imaging.volume;
 
+import org.asyndgan.imaging.space.Vector;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;

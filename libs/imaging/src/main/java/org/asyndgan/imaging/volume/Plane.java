@@ -1,5 +1,6 @@
 package org.asyndgan.imaging.volume;
 
+import org.asyndgan.imaging.space.Vector;
 import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;

@@ -1,5 +1,6 @@
 package org.asyndgan.imaging.volume;
 
+import org.asyndgan.imaging.dicom.FunctionalGroups;
 import java.util.Optional;
 import org.asyndgan.imaging.dicom.DataSet;
 import org.asyndgan.imaging.dicom.DicomFile;

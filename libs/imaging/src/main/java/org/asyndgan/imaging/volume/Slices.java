@@ -1,5 +1,8 @@
 package org.asyndgan.imaging.volume;
 
+import org.asyndgan.imaging.space.VoxelGrid;
+import org.asyndgan.imaging.access.SizeLimits;
+import org.asyndgan.imaging.access.Listing;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -7,18 +10,22 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.function.IntToDoubleFunction;
 import java.util.function.IntUnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
+import org.asyndgan.imaging.annotation.DicomLabel;
+import org.asyndgan.imaging.annotation.DicomLabels;
 import org.asyndgan.imaging.image.RawImage;
 import org.asyndgan.imaging.volume.VolumeFiles.Segment;
 import org.asyndgan.imaging.volume.VolumeFormat.Use;
@@ -191,24 +198,28 @@ public final class Slices {
     /**
      * Reads labels as one tall image [count · height, width], of 8 bits if all values fit and otherwise of 16.
      *
-     * <p>Labels that are cropped to a box are padded with background. Named segments are merged; where they overlap,
-     * the smaller one wins.
+     * <p>Labels that are cropped to a box are padded with background. Named segments are merged by a {@link SegmentMerger}.
      *
      * @param segmentValues the value, 0 … 65535, for each of the {@link VolumeFiles#segmentNames}
      * @throws CodedException ADG-205 if the labels do not fit the image, are not integers in 0 … 65535 or have a segment
      *     without a value; otherwise as {@link #read}
      */
     public RawImage labels(Path label, Map<String, Integer> segmentValues) {
-        return labels(label, segmentValues, /* byIndex= */ false);
+        return labels(label, segmentValues, List.of(), /* byIndex= */ false);
     }
 
-    /** With {@code byIndex}, labels of the first file's size are matched to it as stored, whatever their header says. */
-    public RawImage labels(Path label, Map<String, Integer> segmentValues, boolean byIndex) {
+    /**
+     * Like {@link #labels(Path, Map)}, with a site's rules.
+     *
+     * @param precedence label values; where two segments overlap, the earlier one wins
+     * @param byIndex whether labels of the first file's size are matched to it as stored, whatever their header says
+     */
+    public RawImage labels(Path label, Map<String, Integer> segmentValues, List<Integer> precedence, boolean byIndex) {
         try {
-            List<Segment> segments = VolumeFiles.segments(label);
-            char[] values = segments.isEmpty()
-                    ? layers(label, false, byIndex).get(0)
-                    : merge(label, segments, segmentValues, byIndex);
+            if (VolumeFiles.isDicomLabel(label) || !VolumeFiles.segments(label).isEmpty()) {
+                return merge(label, segmentValues, precedence, byIndex);
+            }
+            char[] values = layers(label, false, byIndex).getFirst();
             int bitsInUse = 0;
             for (char value : values) {
                 bitsInUse |= value;
@@ -278,60 +289,75 @@ public final class Slices {
         return values;
     }
 
-    private char[] merge(Path label, List<Segment> segments, Map<String, Integer> segmentValues, boolean byIndex) {
-        char[] merged = new char[count() * height() * width()];
-        int[] ownerSize = new int[merged.length];
-        List<char[]> shared = Files.isDirectory(label) ? List.of() : layers(label, true, byIndex);
-        Map<String, Integer> marked = new TreeMap<>();
-        for (Segment segment : segments) {
-            Integer value = segmentValues.get(segment.name());
-            if (value == null) {
-                throw mismatch("The segment \"" + segment.name() + "\" of " + label
-                        + " is not one of the classes " + Listing.some(new TreeSet<>(segmentValues.keySet()))
-                        + ". Rename it, or add it to the labels in dataset.json");
-            }
-            if (value == 0) {
-                continue;
-            }
-            int[] voxels = voxels(segment, shared.isEmpty() ? layers(segment.file(), false, byIndex) : shared);
-            if (voxels.length > 0) {
-                marked.put(segment.name(), value);
-            }
-            boolean overlaps = false;
-            for (int i = 0; i < voxels.length; i++) {
-                int p = voxels[i];
-                overlaps |= merged[p] != 0 && merged[p] != value;
-                if (merged[p] == 0 || voxels.length < ownerSize[p]) {
-                    merged[p] = (char) value.intValue();
-                    ownerSize[p] = voxels.length;
-                }
-            }
-            if (overlaps) {
-                remarks.add("Segments of " + label + " overlap; the smaller one is kept there");
-            }
+    private RawImage merge(Path label, Map<String, Integer> segmentValues, List<Integer> precedence, boolean byIndex) {
+        var merger = new SegmentMerger(count() * height(), width(), precedence);
+        Map<Path, List<Segment>> byFile = VolumeFiles.segments(label).stream()
+                .filter(segment -> valueOf(segment, label, segmentValues) != 0)
+                .collect(Collectors.groupingBy(Segment::file, LinkedHashMap::new, Collectors.toList()));
+        boolean isDicom = VolumeFiles.isDicomLabel(label);
+        byFile.forEach((file, segments) -> {
+            Function<Segment, BitSet> voxels =
+                    isDicom ? dicomVoxels(file, byIndex) : layerVoxels(file, segments.stream().anyMatch(one -> one.value() != Segment.ANY) || file.equals(label), byIndex);
+            segments.forEach(one -> merger.add(one.name(), segmentValues.get(one.name()), voxels.apply(one)));
+        });
+        SegmentMerger.Merged merged = merger.merged();
+        hiddenSegments.addAll(merged.hidden());
+        if (!merged.overlaps().isEmpty()) {
+            remarks.add("Segments of " + label + " overlap, and one wins there: " + Listing.some(merged.overlaps()));
         }
-        BitSet kept = new BitSet();
-        for (char value : merged) {
-            kept.set(value);
+        return merged.label();
+    }
+
+    private static int valueOf(Segment segment, Path label, Map<String, Integer> segmentValues) {
+        Integer value = segmentValues.get(segment.name());
+        if (value == null) {
+            throw mismatch("The segment \"" + segment.name() + "\" of " + label
+                    + " is not one of the classes " + Listing.some(new TreeSet<>(segmentValues.keySet()))
+                    + ". Rename it, or add it to the labels in dataset.json");
         }
-        marked.values().removeIf(kept::get);
-        hiddenSegments.addAll(marked.keySet());
-        return merged;
+        return value;
+    }
+
+    private Function<Segment, BitSet> dicomVoxels(Path file, boolean byIndex) {
+        if (!isPlaced) {
+            throw mismatch("The labels in " + file + " are in patient coordinates, but " + first
+                    + " has no position. Export the scan with its orientation and position");
+        }
+        DicomLabel label = DicomLabels.read(file);
+        List<DicomScan> scans = byIndex ? List.of() : DicomScan.in(first);
+        if (scans.stream().map(DicomScan::identifiers).anyMatch(label.references()::excludes)) {
+            throw mismatch("The labels in " + file + " name another study, series and frame of reference than " + first
+                    + ". Export the scan on which they were drawn. If an anonymiser has only broken the references, add \""
+                    + BY_INDEX
+                    + "\": true to the site's dataset.json, and check the contact sheet of `asyndgan inspect`");
+        }
+        return segment -> label.voxels(segment.name(), voxelGrid());
+    }
+
+    private Function<Segment, BitSet> layerVoxels(Path file, boolean isLayered, boolean byIndex) {
+        List<char[]> layers = layers(file, isLayered, byIndex);
+        return segment -> voxels(segment, layers);
     }
 
     /** Returns the positions of a segment's voxels in tall order. */
-    private static int[] voxels(Segment segment, List<char[]> layers) {
+    private static BitSet voxels(Segment segment, List<char[]> layers) {
         if (segment.layer() < 0 || segment.layer() >= layers.size()) {
             throw VolumeFormat.invalid(
                     segment.file(), "the layer of its segment \"" + segment.name() + "\" is missing");
         }
         char[] layer = layers.get(segment.layer());
-        int[] voxels = IntStream.range(0, layer.length)
-                .filter(p -> segment.value() == Segment.ANY ? layer[p] != 0 : layer[p] == segment.value())
-                .toArray();
-        if (Arrays.stream(voxels).anyMatch(p -> layer[p] != layer[voxels[0]])) {
-            throw mismatch("The segment \"" + segment.name() + "\" in " + segment.file() + " has several values. Save"
-                    + " one binary volume per organ, or use a volume with a value per class instead of the folder");
+        var voxels = new BitSet();
+        char marked = 0;
+        for (int p = 0; p < layer.length; p++) {
+            if (segment.contains(layer[p])) {
+                if (marked != 0 && layer[p] != marked) {
+                    throw mismatch(
+                            "The segment \"" + segment.name() + "\" in " + segment.file() + " has several values. Save"
+                                    + " one binary volume per organ, or use a volume with a value per class instead of the folder");
+                }
+                marked = layer[p];
+                voxels.set(p);
+            }
         }
         return voxels;
     }
@@ -397,19 +423,15 @@ public final class Slices {
 
     /** Returns a view of values in tall order in the first file's voxel order, so that writing needs less memory than reading. */
     private IntToDoubleFunction stored(IntToDoubleFunction tall) {
-        int[] tallStrides = {1, width(), width() * height()};
-        int[][] offsets = new int[3][];
-        for (int n = 0; n < 3; n++) {
-            int size = grid.size(order.axis(n));
-            offsets[order.axis(n)] = new int[size];
-            for (int i = 0; i < size; i++) {
-                offsets[order.axis(n)][i] = tallStrides[n] * (order.isReversed(n) ? size - 1 - i : i);
-            }
-        }
+        VoxelGrid voxels = voxelGrid();
         int columns = grid.size(0);
         int rows = grid.size(1);
-        return i -> tall.applyAsDouble(
-                offsets[0][i % columns] + offsets[1][i / columns % rows] + offsets[2][i / columns / rows]);
+        return i -> tall.applyAsDouble(voxels.index(i % columns, i / columns % rows, i / columns / rows));
+    }
+
+    /** Relates the first file's voxels to patient coordinates, and to the order of {@link #labels}. */
+    public VoxelGrid voxelGrid() {
+        return grid.voxelGrid(order);
     }
 
     /**

@@ -1,5 +1,6 @@
 package org.asyndgan.imaging.volume;
 
+import org.asyndgan.imaging.dicom.FunctionalGroups;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Locale;

@@ -1,5 +1,7 @@
 package org.asyndgan.imaging.volume;
 
+import org.asyndgan.imaging.space.Vector;
+import org.asyndgan.imaging.access.SizeLimits;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

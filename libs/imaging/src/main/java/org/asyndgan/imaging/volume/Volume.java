@@ -1,5 +1,6 @@
 package org.asyndgan.imaging.volume;
 
+import org.asyndgan.imaging.access.SizeLimits;
 import java.nio.FloatBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;

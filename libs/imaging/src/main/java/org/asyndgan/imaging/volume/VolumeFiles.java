@@ -1,5 +1,6 @@
 package org.asyndgan.imaging.volume;
 
+import org.asyndgan.imaging.access.SizeLimits;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -7,14 +8,22 @@ import java.io.UncheckedIOException;
 import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.IntSummaryStatistics;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.zip.ZipException;
 import org.asyndgan.base.CodedException;
+import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FileErrors;
+import org.asyndgan.imaging.annotation.DicomLabel;
+import org.asyndgan.imaging.annotation.DicomLabels;
 import org.asyndgan.imaging.volume.VolumeFormat.Use;
 
 /** Recognises and reads the files and folders that hold volumes, in any of the {@link FileFormats}. */
@@ -79,7 +88,7 @@ public final class VolumeFiles {
     }
 
     /**
-     * Returns the segment names of a segment folder or a .seg.nrrd file, and none for other labels. Reads no voxels.
+     * Returns the segment names of a segment folder, a Slicer file or a DICOM label, and none for other labels. Reads no voxels.
      *
      * @throws CodedException ADG-206 if the header is damaged
      */
@@ -87,7 +96,64 @@ public final class VolumeFiles {
         return segments(label).stream().map(Segment::name).sorted().toList();
     }
 
+    /** Whether a label is an RTSTRUCT or a SEG, or a folder of them. Masks that were converted from them count instead. */
+    public static boolean isDicomLabel(Path label) {
+        return !DicomLabels.in(label).isEmpty() && !isSegmentFolder(label);
+    }
+
+    /** Two files with one structure would be those of two readers or versions. */
+    private static List<Segment> dicomSegments(Path label) {
+        Map<String, Segment> byName = new LinkedHashMap<>();
+        for (DicomLabels.Summary file : DicomLabels.in(label)) {
+            for (String name : file.names()) {
+                Segment other = byName.put(name, new Segment(name, file.file(), 0, Segment.ANY));
+                if (other != null) {
+                    throw new CodedException(
+                            ErrorCode.DUPLICATE_CASE,
+                            "Labels " + other.file() + " and " + file.file().getFileName()
+                                    + " both have the structure \"" + name
+                                    + "\", and only you know which is right. Remove one of them.");
+                }
+            }
+        }
+        return List.copyOf(byName.values());
+    }
+
+    /** Returns the volume in mm³ of these segments of a label; fails with ADG-206 or ADG-636. */
+    public static Map<String, Double> segmentVolumes(Path label, List<String> names) {
+        boolean isDicom = isDicomLabel(label);
+        Map<String, Double> volumes = new HashMap<>();
+        segments(label).stream()
+                .filter(segment -> names.contains(segment.name()))
+                .collect(Collectors.groupingBy(Segment::file))
+                .forEach((file, segments) -> {
+                    ToDoubleFunction<Segment> volume = SizeLimits.withinHeap(file, () -> measure(file, isDicom));
+                    segments.forEach(one -> volumes.merge(one.name(), volume.applyAsDouble(one), Double::sum));
+                });
+        return volumes;
+    }
+
+    private static ToDoubleFunction<Segment> measure(Path file, boolean isDicom) {
+        if (isDicom) {
+            DicomLabel label = DicomLabels.read(file);
+            return segment -> label.volume(segment.name());
+        }
+        List<Volume> layers = read(file, Use.LABEL);
+        return segment -> {
+            Volume layer = layers.get(Math.clamp(segment.layer(), 0, layers.size() - 1));
+            long count = 0;
+            for (float value : layer.voxels()) {
+                count += segment.contains(Math.round(value)) ? 1 : 0;
+            }
+            Geometry grid = layer.geometry();
+            return count * grid.spacing(0) * grid.spacing(1) * grid.spacing(2);
+        };
+    }
+
     static List<Segment> segments(Path label) {
+        if (isDicomLabel(label)) {
+            return dicomSegments(label);
+        }
         try {
             for (VolumeFormat format : FileFormats.VOLUMES) {
                 List<Segment> segments = format.segments(label);
@@ -110,6 +176,12 @@ public final class VolumeFiles {
 
     /** Summarises the absolute values in all layers or segments of a label; fails with ADG-206 or ADG-636. */
     public static IntSummaryStatistics labelValues(Path label) {
+        if (isDicomLabel(label)) {
+            // Such a label has no values, so each structure that is not empty counts as a 1.
+            return segmentVolumes(label, segmentNames(label)).values().stream()
+                    .mapToInt(volume -> volume > 0 ? 1 : 0)
+                    .summaryStatistics();
+        }
         List<Path> files = isSegmentFolder(label)
                 ? segments(label).stream().map(Segment::file).distinct().toList()
                 : List.of(label);
@@ -123,9 +195,12 @@ public final class VolumeFiles {
                         .summaryStatistics());
     }
 
-    /** Returns the digest of a label file's first layer; fails with ADG-206 or ADG-636. */
+    /** Returns the digest of a label file's first layer, or of a DICOM label, which has no size; fails with ADG-206 or ADG-636. */
     public static MaskDigest digest(Path label) {
         return SizeLimits.withinHeap(label, () -> {
+            if (isDicomLabel(label)) {
+                return new MaskDigest("", DicomLabels.read(label).hash());
+            }
             Volume volume = read(label, Use.LABEL).getFirst();
             float[] voxels = volume.voxels();
             return MaskDigest.of(volume.geometry(), volume.isPlaced(), i -> Math.round(voxels[i]));
@@ -157,5 +232,9 @@ public final class VolumeFiles {
 
         /** The value of a segment that has a binary layer to itself. */
         static final int ANY = -1;
+
+        boolean contains(int stored) {
+            return value == ANY ? stored != 0 : stored == value;
+        }
     }
 }

@@ -1,5 +1,6 @@
 package org.asyndgan.imaging.volume;
 
+import org.asyndgan.imaging.access.SizeLimits;
 import java.io.BufferedInputStream;
 import java.io.EOFException;
 import java.io.IOException;

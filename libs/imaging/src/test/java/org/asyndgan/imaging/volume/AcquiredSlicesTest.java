@@ -2,6 +2,7 @@ package org.asyndgan.imaging.volume;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.asyndgan.imaging.space.Vector;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

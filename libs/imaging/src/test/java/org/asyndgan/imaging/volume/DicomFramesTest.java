@@ -14,6 +14,7 @@ import static org.asyndgan.imaging.volume.DicomExamples.lossyJpeg;
 import static org.asyndgan.imaging.volume.DicomExamples.runLengths;
 import static org.asyndgan.imaging.volume.DicomExamples.ultrasound;
 
+import org.asyndgan.imaging.dicom.DicomFrames;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;

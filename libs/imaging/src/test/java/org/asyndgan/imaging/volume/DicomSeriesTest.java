@@ -558,25 +558,16 @@ class DicomSeriesTest {
         }
 
         @Test
-        void thatAreASegmentationObject() throws IOException {
-            image(1, 10).write(images("a"));
-            label(1, 1).text(0x00080060, "CS", "SEG").write(labels("a"));
-
-            refuses("DICOM folder " + folder.resolve("labels/p1") + " cannot be used: " + DicomSlice.SEGMENTATION
-                    + ". (ADG-206)");
-        }
-
-        @Test
-        void thatAreContours() throws IOException {
+        void thatAreContoursWithoutTheirSequences() throws IOException {
             image(1, 10).write(images("a"));
             label(1, 1)
                     .without(0x00280010, 0x7fe00010)
                     .text(0x00080060, "CS", "RTSTRUCT")
                     .write(labels("a"));
 
-            refuses("DICOM folder " + folder.resolve("labels/p1") + " cannot be used: it contains contours (RTSTRUCT)"
-                    + " but no pixels. Replace it by the masks of plastimatch convert --input FILE --referenced-ct images/CASE"
-                    + " --output-prefix labels/CASE --prefix-format nii.gz, or by those of dcmrtstruct2nii. (ADG-206)");
+            refuses("DICOM file " + labels("a")
+                    + " cannot be used: it is an RTSTRUCT without a list of contours, so it may be"
+                    + " truncated. Export it again. (ADG-206)");
         }
 
         @Test

@@ -1,5 +1,6 @@
 package org.asyndgan.imaging.volume;
 
+import org.asyndgan.imaging.access.Listing;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;

@@ -48,7 +48,7 @@ import org.asyndgan.imaging.output.CaseWriter;
 import org.asyndgan.imaging.output.MaskFolder;
 import org.asyndgan.imaging.scan.Modality;
 import org.asyndgan.imaging.scan.ScanFiles;
-import org.asyndgan.imaging.volume.Listing;
+import org.asyndgan.imaging.access.Listing;
 import org.asyndgan.imaging.volume.Slices;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.segmentation.algorithm.DatasetValidation;

@@ -23,7 +23,7 @@ import org.asyndgan.imaging.layout.FileList;
 import org.asyndgan.imaging.layout.FrozenSite;
 import org.asyndgan.imaging.layout.SiteFolder;
 import org.asyndgan.imaging.patients.CaseFiles;
-import org.asyndgan.imaging.volume.Listing;
+import org.asyndgan.imaging.access.Listing;
 
 /**
  * The folder {@code data} of a local run, with one {@link FrozenSite} per site. Files that the user adds later are ignored,

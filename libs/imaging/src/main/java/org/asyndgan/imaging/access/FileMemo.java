@@ -1,4 +1,4 @@
-package org.asyndgan.imaging.file;
+package org.asyndgan.imaging.access;
 
 import java.io.IOException;
 import java.nio.file.Files;

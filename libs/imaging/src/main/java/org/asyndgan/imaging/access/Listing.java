@@ -1,4 +1,4 @@
-package org.asyndgan.imaging.volume;
+package org.asyndgan.imaging.access;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -84,7 +84,7 @@ public final class Listing {
     }
 
     /** Lists the files and folders by NFC name, without hidden entries and broken links. */
-    static List<Path> of(Path folder) {
+    public static List<Path> of(Path folder) {
         return all(folder).stream()
                 .filter(entry -> !isHidden(entry) && (Files.isDirectory(entry) || Files.isRegularFile(entry)))
                 .map(Listing::requireDecodable)

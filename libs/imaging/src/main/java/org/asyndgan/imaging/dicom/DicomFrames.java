@@ -1,5 +1,6 @@
-package org.asyndgan.imaging.volume;
+package org.asyndgan.imaging.dicom;
 
+import org.asyndgan.imaging.access.SizeLimits;
 import java.io.ByteArrayOutputStream;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
@@ -20,7 +21,7 @@ import org.asyndgan.imaging.dicom.TransferSyntax.Reading;
  *
  * <p>An instance exists only if the file is long enough for all its frames, so its sizes are safe to allocate.
  */
-final class DicomFrames {
+public final class DicomFrames {
 
     /** The most bits that one stored bit can become in a deflated stream. */
     private static final int MAX_DEFLATE_RATIO = 1032;
@@ -40,7 +41,7 @@ final class DicomFrames {
      *
      * @throws CodedException ADG-206 if their encoding is unsupported, or the file cannot hold them
      */
-    DicomFrames(DicomFile file) {
+    public DicomFrames(DicomFile file) {
         this.file = file;
         this.count = count(file);
         this.height = file.number(Tag.ROWS, 0);
@@ -54,7 +55,7 @@ final class DicomFrames {
     }
 
     /** NumberOfFrames, which may be 0 or missing in a file with one frame. */
-    static int count(DicomFile file) {
+    public static int count(DicomFile file) {
         double count = file.decimal(Tag.FRAMES).orElse(1.0);
         if (count < 0 || count != (int) count) {
             throw file.refused("its number of frames is " + count + ". Export it again");
@@ -122,37 +123,38 @@ final class DicomFrames {
         return (long) height * width * (isSubsampled() ? 2 : samples) * allocated;
     }
 
-    int count() {
+    /** The number of frames. */
+    public int count() {
         return count;
     }
 
-    int height() {
+    public int height() {
         return height;
     }
 
-    int width() {
+    public int width() {
         return width;
     }
 
     /** Samples per pixel: 1 or 3. */
-    int samples() {
+    public int samples() {
         return samples;
     }
 
-    int bitsStored() {
+    public int bitsStored() {
         return stored;
     }
 
-    boolean isSigned() {
+    public boolean isSigned() {
         return file.number(Tag.IS_SIGNED, 0) == 1 && allocated > 1;
     }
 
-    String photometric() {
+    public String photometric() {
         return file.text(Tag.PHOTOMETRIC).orElse("not given");
     }
 
     /** Whether the three samples are Y, Cb and Cr. The markers of a lossy JPEG overrule the header, which is often wrong. */
-    boolean isYbr() {
+    public boolean isYbr() {
         boolean isDeclared = photometric().startsWith("YBR");
         return reading() == Reading.JPEG
                 ? new JpegFrame(file, compressed(0)).isYbr().orElse(isDeclared)
@@ -160,14 +162,14 @@ final class DicomFrames {
     }
 
     /** Decodes a frame to [rows · columns · samples]. Unsigned values of 32 bits wrap around. */
-    int[] stored(int frame) {
+    public int[] stored(int frame) {
         int[] values = new int[height * width * samples];
         read(frame, values);
         return values;
     }
 
     /** Like {@link #stored}, into an array of that length. */
-    void read(int frame, int[] values) {
+    public void read(int frame, int[] values) {
         try {
             switch (reading()) {
                 case RUN_LENGTHS -> {
@@ -195,7 +197,7 @@ Arrays.setAll(values, i -> word.value(values[i]));
         }
     }
 
-    static CodedException damaged(DicomFile file, Throwable cause) {
+    public static CodedException damaged(DicomFile file, Throwable cause) {
         return file.refused("its compressed pixel data is truncated or damaged", cause);
     }
 
@@ -242,17 +244,17 @@ Arrays.setAll(values, i -> word.value(values[i]));
         }
     }
 
-    Word word() {
+    public Word word() {
         return new Word(stored, unused, isSigned());
     }
 
     /** Whether each pixel is one uncompressed word of 16 bits. */
-    boolean hasRawShorts() {
+    public boolean hasRawShorts() {
         return reading() == Reading.RAW && samples == 1 && allocated == Short.SIZE;
     }
 
     /** The bytes of an uncompressed frame, in little endian. A frame of single bits may begin inside the first. */
-    ByteBuffer raw(int frame) {
+    public ByteBuffer raw(int frame) {
         return file.pixels((int) (frame * frameBits() / Byte.SIZE), (int) Math.ceilDiv(skippedBits(frame) + frameBits(), Byte.SIZE));
     }
 
@@ -287,7 +289,7 @@ Arrays.setAll(values, i -> word.value(values[i]));
     }
 
     /** Where the stored bits lie in a sample, above {@code unused} ones. The others may hold other data, such as an overlay. */
-    record Word(int stored, int unused, boolean isSigned) {
+    public record Word(int stored, int unused, boolean isSigned) {
 
         int value(int bits) {
             int top = bits << (Integer.SIZE - stored - unused);

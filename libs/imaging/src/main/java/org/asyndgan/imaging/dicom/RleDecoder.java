@@ -1,4 +1,4 @@
-package org.asyndgan.imaging.volume;
+package org.asyndgan.imaging.dicom;
 
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;

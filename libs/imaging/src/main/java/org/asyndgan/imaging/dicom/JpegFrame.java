@@ -1,5 +1,6 @@
-package org.asyndgan.imaging.volume;
+package org.asyndgan.imaging.dicom;
 
+import org.asyndgan.imaging.dicom.DicomFrames;
 import java.awt.image.Raster;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

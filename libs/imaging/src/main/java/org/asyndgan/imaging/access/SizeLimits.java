@@ -1,4 +1,4 @@
-package org.asyndgan.imaging.volume;
+package org.asyndgan.imaging.access;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -25,7 +25,7 @@ public final class SizeLimits {
     public static final int MAX_DICOM_BYTES = 1 << 28;
 
     /** Before and after the voxels of a volume file. */
-    static final int MAX_EXTRA_BYTES = 1 << 24;
+    public static final int MAX_EXTRA_BYTES = 1 << 24;
 
     private static final int CHUNK_BYTES = 1 << 16;
     private static final int MIN_ADVISED_HEAP_GIB = 4;
@@ -33,7 +33,7 @@ public final class SizeLimits {
     private SizeLimits() {}
 
     /** Returns the product of a volume's axis lengths, if it is within the limit. */
-    static int voxels(Path entry, double... lengths) {
+    public static int voxels(Path entry, double... lengths) {
         double count = Arrays.stream(lengths).reduce(1, (a, b) -> a * b);
         if (count > MAX_VOXELS) {
             String shape = Arrays.stream(lengths)
@@ -68,7 +68,7 @@ public final class SizeLimits {
         }
     }
 
-    static void requireExtraBytes(Path file, String what, long bytes) {
+    public static void requireExtraBytes(Path file, String what, long bytes) {
         if (bytes > MAX_EXTRA_BYTES) {
             throw exceeded(
                     file,

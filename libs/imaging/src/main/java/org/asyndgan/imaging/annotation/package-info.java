@@ -1,0 +1,2 @@
+/** Reads the DICOM objects that label a scan: contours (RTSTRUCT) and segmentations (SEG). */
+package org.asyndgan.imaging.annotation;

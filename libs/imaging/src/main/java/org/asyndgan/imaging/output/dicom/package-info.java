@@ -1,0 +1,2 @@
+/** Writes predicted masks as RTSTRUCT or SEG. */
+package org.asyndgan.imaging.output.dicom;

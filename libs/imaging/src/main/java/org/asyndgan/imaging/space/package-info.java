@@ -1,0 +1,2 @@
+/** Points and voxel grids in patient coordinates. */
+package org.asyndgan.imaging.space;
