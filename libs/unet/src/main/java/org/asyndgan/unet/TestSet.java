@@ -15,7 +15,6 @@ import org.asyndgan.base.Pool;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.image.Unlabelled;
 import org.asyndgan.imaging.image.VoxelCentres;
-import org.asyndgan.imaging.image.VoxelCentres.LengthUnit;
 import org.asyndgan.imaging.labels.ClassTable;
 import org.asyndgan.imaging.labels.LabelReader;
 import org.asyndgan.imaging.layout.SiteFolder;
@@ -23,7 +22,6 @@ import org.asyndgan.imaging.patients.CaseFiles;
 import org.asyndgan.imaging.patients.Split;
 import org.asyndgan.imaging.prepared.LoadedCase;
 import org.asyndgan.imaging.scan.Scan;
-import org.asyndgan.imaging.volume.Slices;
 import org.asyndgan.networks.RunNetworks;
 import org.asyndgan.nn.network.Network;
 import org.asyndgan.nn.network.Parameters;
@@ -91,15 +89,9 @@ public record TestSet(RunSettings run, List<SiteFolder> sites) {
 
     /** One picture among the test cases puts all of them into pixels, because a mean needs one unit. */
     private static VoxelCentres gridOf(Scan scan, boolean areVolumes) {
-        if (!areVolumes) {
-            return VoxelCentres.inPixels(scan.slices(), scan.height(), scan.width());
-        }
-        Slices volume = scan.volume().orElseThrow();
-        return new VoxelCentres(
-                VoxelCentres.evenly(volume.count(), volume.sliceSpacing()),
-                VoxelCentres.evenly(volume.height(), volume.rowSpacing()),
-                VoxelCentres.evenly(volume.width(), volume.columnSpacing()),
-                LengthUnit.MILLIMETRES);
+        return areVolumes
+                ? scan.volume().orElseThrow().centres()
+                : VoxelCentres.inPixels(scan.slices(), scan.height(), scan.width());
     }
 
     /** Returns a scorer for the run's classes, its regions, and {@link #FOREGROUND} unless a region equals that. */

@@ -27,6 +27,8 @@ import org.asyndgan.base.ErrorCode;
 import org.asyndgan.imaging.annotation.DicomLabel;
 import org.asyndgan.imaging.annotation.DicomLabels;
 import org.asyndgan.imaging.image.RawImage;
+import org.asyndgan.imaging.image.VoxelCentres;
+import org.asyndgan.imaging.image.VoxelCentres.LengthUnit;
 import org.asyndgan.imaging.volume.VolumeFiles.Segment;
 import org.asyndgan.imaging.volume.VolumeFormat.Use;
 
@@ -183,6 +185,26 @@ public final class Slices {
     /** Returns the distance between columns in mm. */
     public double columnSpacing() {
         return grid.spacing(order.axis(0));
+    }
+
+    /** Returns the coordinates of the slices, rows and columns in mm. Unevenly spaced ones keep their distances. */
+    public VoxelCentres centres() {
+        return new VoxelCentres(coordinates(2), coordinates(1), coordinates(0), LengthUnit.MILLIMETRES);
+    }
+
+    private double[] coordinates(int n) {
+        int size = grid.size(order.axis(n));
+        int[] voxel = new int[3];
+        double[][] positions = new double[size][];
+        for (int i = 0; i < size; i++) {
+            voxel[order.axis(n)] = order.isReversed(n) ? size - 1 - i : i;
+            positions[i] = grid.at(voxel);
+        }
+        double[] coordinates = new double[size];
+        for (int i = 1; i < size; i++) {
+            coordinates[i] = coordinates[i - 1] + Vector.length(Vector.minus(positions[i], positions[i - 1]));
+        }
+        return coordinates;
     }
 
     /** Returns the segments of the labels read so far whose class has lost all its voxels to other segments. */
