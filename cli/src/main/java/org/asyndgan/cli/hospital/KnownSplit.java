@@ -10,11 +10,11 @@ import org.asyndgan.base.ErrorCode;
 import org.asyndgan.cli.option.WorkerFlags;
 import org.asyndgan.discriminator.approval.AuditLog;
 import org.asyndgan.discriminator.worker.StoredSplit;
+import org.asyndgan.imaging.access.Listing;
 import org.asyndgan.imaging.layout.DatasetFolder;
 import org.asyndgan.imaging.layout.SiteFolder;
 import org.asyndgan.imaging.patients.CaseFiles;
 import org.asyndgan.imaging.patients.Split;
-import org.asyndgan.imaging.access.Listing;
 
 /** The splits that the sites' workers have stored in a state folder, for an evaluation after their run. */
 public record KnownSplit(Path state) {

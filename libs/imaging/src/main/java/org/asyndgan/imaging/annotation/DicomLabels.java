@@ -7,10 +7,10 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.asyndgan.imaging.dicom.DicomFile;
-import org.asyndgan.imaging.dicom.Tag;
 import org.asyndgan.imaging.access.FileMemo;
 import org.asyndgan.imaging.access.Listing;
+import org.asyndgan.imaging.dicom.DicomFile;
+import org.asyndgan.imaging.dicom.Tag;
 
 /** Finds the files that are a {@link DicomLabel}, and remembers what listing a site asks of them again and again. */
 public final class DicomLabels {

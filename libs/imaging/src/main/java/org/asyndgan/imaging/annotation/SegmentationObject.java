@@ -14,9 +14,9 @@ import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.imaging.dicom.DataSet;
 import org.asyndgan.imaging.dicom.DicomFile;
-import org.asyndgan.imaging.dicom.Tag;
 import org.asyndgan.imaging.dicom.DicomFrames;
 import org.asyndgan.imaging.dicom.FunctionalGroups;
+import org.asyndgan.imaging.dicom.Tag;
 import org.asyndgan.imaging.space.VoxelGrid;
 
 /**

@@ -20,9 +20,9 @@ import java.util.zip.InflaterInputStream;
 import java.util.zip.ZipException;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.FileErrors;
+import org.asyndgan.imaging.access.SizeLimits;
 import org.asyndgan.imaging.dicom.ElementReader.Head;
 import org.asyndgan.imaging.dicom.ElementReader.Value;
-import org.asyndgan.imaging.access.SizeLimits;
 
 /**
  * The header of a DICOM file (PS3.10). Its pixels are read only when they are asked for.

@@ -1,6 +1,5 @@
 package org.asyndgan.imaging.dicom;
 
-import org.asyndgan.imaging.access.SizeLimits;
 import java.io.ByteArrayOutputStream;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
@@ -11,9 +10,7 @@ import java.util.List;
 import java.util.zip.DataFormatException;
 import java.util.zip.Inflater;
 import org.asyndgan.base.CodedException;
-import org.asyndgan.imaging.dicom.DicomFile;
-import org.asyndgan.imaging.dicom.Tag;
-import org.asyndgan.imaging.dicom.TransferSyntax;
+import org.asyndgan.imaging.access.SizeLimits;
 import org.asyndgan.imaging.dicom.TransferSyntax.Reading;
 
 /**
@@ -185,7 +182,7 @@ public final class DicomFrames {
                 case JPEG -> {
                     new JpegFrame(file, compressed(frame)).decode(height, width, samples, values);
                     Word word = word();
-Arrays.setAll(values, i -> word.value(values[i]));
+                    Arrays.setAll(values, i -> word.value(values[i]));
                 }
                 case RAW, GDCM, PYDICOM -> unpackNative(raw(frame), skippedBits(frame), values);
             }
@@ -255,7 +252,8 @@ Arrays.setAll(values, i -> word.value(values[i]));
 
     /** The bytes of an uncompressed frame, in little endian. A frame of single bits may begin inside the first. */
     public ByteBuffer raw(int frame) {
-        return file.pixels((int) (frame * frameBits() / Byte.SIZE), (int) Math.ceilDiv(skippedBits(frame) + frameBits(), Byte.SIZE));
+        return file.pixels((int) (frame * frameBits() / Byte.SIZE), (int)
+                Math.ceilDiv(skippedBits(frame) + frameBits(), Byte.SIZE));
     }
 
     private int skippedBits(int frame) {
@@ -291,7 +289,7 @@ Arrays.setAll(values, i -> word.value(values[i]));
     /** Where the stored bits lie in a sample, above {@code unused} ones. The others may hold other data, such as an overlay. */
     public record Word(int stored, int unused, boolean isSigned) {
 
-        int value(int bits) {
+        public int value(int bits) {
             int top = bits << (Integer.SIZE - stored - unused);
             return isSigned ? top >> (Integer.SIZE - stored) : top >>> (Integer.SIZE - stored);
         }

@@ -2,9 +2,6 @@ package org.asyndgan.imaging.dicom;
 
 import java.util.List;
 import java.util.Optional;
-import org.asyndgan.imaging.dicom.DataSet;
-import org.asyndgan.imaging.dicom.DicomFile;
-import org.asyndgan.imaging.dicom.Tag;
 
 /** What a file says about each of its frames (PS3.3, C.7.6.16). Frames are indexed from 0. A classic file has no groups. */
 public final class FunctionalGroups {

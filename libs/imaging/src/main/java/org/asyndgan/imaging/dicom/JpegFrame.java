@@ -1,6 +1,5 @@
 package org.asyndgan.imaging.dicom;
 
-import org.asyndgan.imaging.dicom.DicomFrames;
 import java.awt.image.Raster;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -16,8 +15,6 @@ import java.util.Optional;
 import javax.imageio.ImageIO;
 import javax.imageio.ImageReader;
 import javax.imageio.stream.MemoryCacheImageInputStream;
-import org.asyndgan.imaging.dicom.Conversions;
-import org.asyndgan.imaging.dicom.DicomFile;
 
 /**
  * One JPEG frame of a DICOM file (ITU-T T.81). The JDK decodes lossy frames, and TwelveMonkeys ImageIO lossless ones. This class reads

@@ -27,11 +27,11 @@ import javax.imageio.spi.ImageReaderSpi;
 import javax.imageio.stream.ImageInputStream;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.FileErrors;
+import org.asyndgan.imaging.access.SizeLimits;
 import org.asyndgan.imaging.image.Dihedral;
 import org.asyndgan.imaging.image.RawImage;
 import org.asyndgan.imaging.volume.DicomPicture;
 import org.asyndgan.imaging.volume.FileFormats;
-import org.asyndgan.imaging.access.SizeLimits;
 
 /**
  * Decodes the pictures of the {@link FileFormats}, and {@linkplain DicomPicture those in DICOM}.

@@ -9,6 +9,7 @@ import java.util.stream.Collectors;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.Parallel;
+import org.asyndgan.imaging.access.SizeLimits;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.labels.ClassTable;
 import org.asyndgan.imaging.labels.LabelReader;
@@ -22,7 +23,6 @@ import org.asyndgan.imaging.problem.Warning;
 import org.asyndgan.imaging.problem.WarningCode;
 import org.asyndgan.imaging.scan.ScanReading;
 import org.asyndgan.imaging.volume.Plane;
-import org.asyndgan.imaging.access.SizeLimits;
 
 /**
  * Statistics of a data set, from one pass over all files.

@@ -4,9 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.asyndgan.imaging.access.Listing;
 import org.asyndgan.imaging.labels.ClassTable;
 import org.asyndgan.imaging.labels.LabelMapping;
-import org.asyndgan.imaging.access.Listing;
 
 /**
  * The value that a predicted mask has for each class.

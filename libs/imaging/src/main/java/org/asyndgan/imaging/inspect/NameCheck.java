@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
+import org.asyndgan.imaging.access.Listing;
 import org.asyndgan.imaging.layout.DatasetFolder;
 import org.asyndgan.imaging.layout.SiteFolder;
 import org.asyndgan.imaging.layout.Structures;
@@ -22,7 +23,6 @@ import org.asyndgan.imaging.scan.DatasetSettings;
 import org.asyndgan.imaging.scan.Modality;
 import org.asyndgan.imaging.scan.Scan;
 import org.asyndgan.imaging.scan.ScanFiles;
-import org.asyndgan.imaging.access.Listing;
 
 /** Reports every guess about names with the way to override it, and the names that match nothing. Reads no pixels. */
 public final class NameCheck {

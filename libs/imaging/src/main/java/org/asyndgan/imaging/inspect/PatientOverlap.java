@@ -14,6 +14,7 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.asyndgan.imaging.access.Listing;
 import org.asyndgan.imaging.layout.DatasetFolder;
 import org.asyndgan.imaging.layout.SiteFolder;
 import org.asyndgan.imaging.names.Names;
@@ -22,7 +23,6 @@ import org.asyndgan.imaging.patients.PatientNames;
 import org.asyndgan.imaging.patients.Split;
 import org.asyndgan.imaging.problem.Warning;
 import org.asyndgan.imaging.problem.WarningCode;
-import org.asyndgan.imaging.access.Listing;
 
 /** Detects patient leakage between training and test, within and across sites. */
 final class PatientOverlap {

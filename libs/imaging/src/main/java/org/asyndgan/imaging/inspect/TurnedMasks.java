@@ -7,12 +7,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.asyndgan.imaging.access.Listing;
 import org.asyndgan.imaging.inspect.MaskFit.Evidence;
 import org.asyndgan.imaging.layout.SiteFolder;
 import org.asyndgan.imaging.patients.CaseFiles;
 import org.asyndgan.imaging.problem.Warning;
 import org.asyndgan.imaging.problem.WarningCode;
-import org.asyndgan.imaging.access.Listing;
 
 /** Finds the masks of one site that fit their images far better when they are transposed, flipped or rotated. */
 final class TurnedMasks {

@@ -6,13 +6,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.asyndgan.imaging.access.Listing;
 import org.asyndgan.imaging.layout.SiteFolder;
 import org.asyndgan.imaging.patients.CaseFiles;
 import org.asyndgan.imaging.patients.Split;
 import org.asyndgan.imaging.problem.Warning;
 import org.asyndgan.imaging.problem.WarningCode;
 import org.asyndgan.imaging.scan.Modality;
-import org.asyndgan.imaging.access.Listing;
 
 /** Finds the classes and channels of one site that take no part in training. */
 final class UnusedInputs {

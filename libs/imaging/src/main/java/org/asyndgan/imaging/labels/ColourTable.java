@@ -16,13 +16,13 @@ import java.util.stream.Stream;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FileErrors;
 import org.asyndgan.base.TextFile;
+import org.asyndgan.imaging.access.Listing;
+import org.asyndgan.imaging.access.SizeLimits;
 import org.asyndgan.imaging.file.ImageDecoder;
 import org.asyndgan.imaging.file.StoredImage;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.image.RawImage;
 import org.asyndgan.imaging.problem.DatasetException;
-import org.asyndgan.imaging.access.Listing;
-import org.asyndgan.imaging.access.SizeLimits;
 
 /**
  * The label values of masks that have one colour per class. Black is the background.

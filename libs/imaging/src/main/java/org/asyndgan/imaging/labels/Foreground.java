@@ -9,11 +9,11 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.imaging.access.FileMemo;
+import org.asyndgan.imaging.access.SizeLimits;
 import org.asyndgan.imaging.file.ImageDecoder;
 import org.asyndgan.imaging.image.RawImage;
 import org.asyndgan.imaging.volume.FileFormats;
 import org.asyndgan.imaging.volume.MaskDigest;
-import org.asyndgan.imaging.access.SizeLimits;
 import org.asyndgan.imaging.volume.VolumeFiles;
 
 /** Measures a label by itself, without its image and without any {@link LabelMapping}. */

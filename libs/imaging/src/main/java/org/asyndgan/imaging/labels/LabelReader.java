@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
+import org.asyndgan.imaging.access.SizeLimits;
 import org.asyndgan.imaging.file.ImageDecoder;
 import org.asyndgan.imaging.file.ImageHeader;
 import org.asyndgan.imaging.file.Palette;
@@ -13,7 +14,6 @@ import org.asyndgan.imaging.file.StoredImage;
 import org.asyndgan.imaging.image.RawImage;
 import org.asyndgan.imaging.problem.DatasetException;
 import org.asyndgan.imaging.volume.FileFormats;
-import org.asyndgan.imaging.access.SizeLimits;
 
 /**
  * Converts a site's label files to label values, by one rule for the whole site.

@@ -9,13 +9,13 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.asyndgan.base.ErrorCode;
+import org.asyndgan.imaging.access.Listing;
 import org.asyndgan.imaging.file.ImageDecoder;
 import org.asyndgan.imaging.file.Palette;
 import org.asyndgan.imaging.file.StoredImage;
 import org.asyndgan.imaging.image.RawImage;
 import org.asyndgan.imaging.problem.DatasetException;
 import org.asyndgan.imaging.volume.FileFormats;
-import org.asyndgan.imaging.access.Listing;
 import org.asyndgan.imaging.volume.SegmentMerger;
 
 /** The label of a picture as a folder with one binary picture per structure, such as {@code CASE/tumour.png}. */

@@ -13,6 +13,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
+import org.asyndgan.imaging.access.Listing;
 import org.asyndgan.imaging.labels.ClassTable;
 import org.asyndgan.imaging.labels.LabelMapping;
 import org.asyndgan.imaging.names.Names;
@@ -21,7 +22,6 @@ import org.asyndgan.imaging.patients.HeldOut;
 import org.asyndgan.imaging.patients.Split;
 import org.asyndgan.imaging.problem.DatasetException;
 import org.asyndgan.imaging.problem.WarningCode;
-import org.asyndgan.imaging.access.Listing;
 
 /**
  * A data set: one folder per site, each with {@code images} and {@code labels}.

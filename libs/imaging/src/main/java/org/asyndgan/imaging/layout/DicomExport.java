@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.Parallel;
+import org.asyndgan.imaging.access.Listing;
 import org.asyndgan.imaging.annotation.DicomLabels;
 import org.asyndgan.imaging.annotation.DicomLabels.Summary;
 import org.asyndgan.imaging.annotation.References;
@@ -25,7 +26,6 @@ import org.asyndgan.imaging.patients.Watermark;
 import org.asyndgan.imaging.problem.DatasetException;
 import org.asyndgan.imaging.scan.ScanFiles;
 import org.asyndgan.imaging.volume.DicomScan;
-import org.asyndgan.imaging.access.Listing;
 import org.asyndgan.imaging.volume.SharedFolder;
 import org.asyndgan.imaging.volume.VolumeFiles;
 
@@ -241,9 +241,7 @@ final class DicomExport {
             return new Content(
                     scans.stream()
                             .map(scan -> new Found(
-                                    scan,
-                                    scans.size() == 1 ? folder : SharedFolder.entryOf(scan),
-                                    scan.identifiers()))
+                                    scan, scans.size() == 1 ? folder : SharedFolder.entryOf(scan), scan.identifiers()))
                             .toList(),
                     labels,
                     others);

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.asyndgan.base.ErrorCode;
+import org.asyndgan.imaging.access.Listing;
 import org.asyndgan.imaging.labels.ColourTable;
 import org.asyndgan.imaging.labels.LabelMapping;
 import org.asyndgan.imaging.patients.CaseFiles;
@@ -17,7 +18,6 @@ import org.asyndgan.imaging.patients.PatientGroups;
 import org.asyndgan.imaging.patients.Split;
 import org.asyndgan.imaging.patients.Watermark;
 import org.asyndgan.imaging.problem.DatasetException;
-import org.asyndgan.imaging.access.Listing;
 
 /**
  * The cases that were found in a site's folder of any layout, before they have their patients, their split and their classes.

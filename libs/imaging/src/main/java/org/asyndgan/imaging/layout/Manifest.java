@@ -9,10 +9,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.asyndgan.base.ErrorCode;
+import org.asyndgan.imaging.access.Listing;
 import org.asyndgan.imaging.names.Names;
 import org.asyndgan.imaging.patients.Split;
 import org.asyndgan.imaging.problem.DatasetException;
-import org.asyndgan.imaging.access.Listing;
 
 /**
  * The rows of a {@code manifest.csv}, which {@link ManifestFiles} finds and {@link ManifestTable} parses.

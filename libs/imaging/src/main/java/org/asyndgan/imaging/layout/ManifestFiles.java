@@ -7,8 +7,8 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.asyndgan.base.ErrorCode;
-import org.asyndgan.imaging.problem.DatasetException;
 import org.asyndgan.imaging.access.Listing;
+import org.asyndgan.imaging.problem.DatasetException;
 
 /**
  * Finds the {@link Manifest} that governs a site. A manifest may leave out patients who must not be used, so one that

@@ -3,8 +3,8 @@ package org.asyndgan.imaging.layout;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
-import org.asyndgan.imaging.scan.ScanFiles;
 import org.asyndgan.imaging.access.Listing;
+import org.asyndgan.imaging.scan.ScanFiles;
 
 /**
  * The folders of MONAI Label, which stores the labels that a person has submitted in {@code labels/final}. Their siblings, such

@@ -29,7 +29,8 @@ final class ReferencedImages {
         }
         if (identifiers.isEmpty()) {
             images.forEach(image -> identifiers.put(
-                    image, DicomScan.in(image).stream().map(DicomScan::identifiers).toList()));
+                    image,
+                    DicomScan.in(image).stream().map(DicomScan::identifiers).toList()));
         }
         List<Map.Entry<Path, References>> scans = identifiers.entrySet().stream()
                 .flatMap(image -> image.getValue().stream().map(scan -> Map.entry(image.getKey(), scan)))

@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 import org.asyndgan.base.ChannelLimit;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
+import org.asyndgan.imaging.access.Listing;
 import org.asyndgan.imaging.dicom.DicomFile;
 import org.asyndgan.imaging.scan.Scan;
 import org.asyndgan.imaging.scan.ScanFiles;
@@ -23,7 +24,6 @@ import org.asyndgan.imaging.scan.ScanReading;
 import org.asyndgan.imaging.volume.DicomPicture;
 import org.asyndgan.imaging.volume.DicomScan;
 import org.asyndgan.imaging.volume.FileFormats;
-import org.asyndgan.imaging.access.Listing;
 import org.asyndgan.imaging.volume.VolumeFiles;
 
 /**

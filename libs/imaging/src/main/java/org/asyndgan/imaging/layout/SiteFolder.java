@@ -10,6 +10,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.asyndgan.base.ErrorCode;
+import org.asyndgan.imaging.access.Listing;
 import org.asyndgan.imaging.labels.ClassTable;
 import org.asyndgan.imaging.labels.LabelMapping;
 import org.asyndgan.imaging.labels.LabelReader;
@@ -17,7 +18,6 @@ import org.asyndgan.imaging.patients.CaseFiles;
 import org.asyndgan.imaging.patients.HeldOut;
 import org.asyndgan.imaging.patients.Split;
 import org.asyndgan.imaging.problem.DatasetException;
-import org.asyndgan.imaging.access.Listing;
 
 /**
  * One site's folder: {@code images/NAME.ext} and {@code labels/NAME.ext}, the layout of {@link NnUnet} or {@link MonaiLabel}, a {@link DicomExport}, or a {@link FrozenSite}.

@@ -15,6 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.asyndgan.base.ErrorCode;
+import org.asyndgan.imaging.access.Listing;
 import org.asyndgan.imaging.annotation.DicomLabels;
 import org.asyndgan.imaging.labels.ColourTable;
 import org.asyndgan.imaging.labels.PictureFolder;
@@ -23,7 +24,6 @@ import org.asyndgan.imaging.patients.Split;
 import org.asyndgan.imaging.problem.DatasetException;
 import org.asyndgan.imaging.scan.ScanFiles;
 import org.asyndgan.imaging.volume.FileFormats;
-import org.asyndgan.imaging.access.Listing;
 import org.asyndgan.imaging.volume.VolumeFiles;
 
 /** Matches a site's images and labels by {@linkplain LabelPairing base name}, and counts skipped files. Use only once. */

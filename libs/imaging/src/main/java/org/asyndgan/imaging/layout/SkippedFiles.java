@@ -11,10 +11,10 @@ import java.util.Map;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 import org.asyndgan.base.CodedException;
+import org.asyndgan.imaging.access.Listing;
 import org.asyndgan.imaging.problem.Warning;
 import org.asyndgan.imaging.problem.WarningCode;
 import org.asyndgan.imaging.scan.ScanFiles;
-import org.asyndgan.imaging.access.Listing;
 
 /**
  * Counts the ignored entries of a site's folder for reporting.

@@ -13,6 +13,7 @@ import java.util.stream.IntStream;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.LazyList;
+import org.asyndgan.imaging.access.Listing;
 import org.asyndgan.imaging.file.ImageDecoder;
 import org.asyndgan.imaging.image.CaseMask;
 import org.asyndgan.imaging.image.FieldOfView;
@@ -26,7 +27,6 @@ import org.asyndgan.imaging.scan.DatasetSettings;
 import org.asyndgan.imaging.scan.IntensityCurve;
 import org.asyndgan.imaging.scan.ScanFiles;
 import org.asyndgan.imaging.volume.FileFormats;
-import org.asyndgan.imaging.access.Listing;
 import org.asyndgan.imaging.volume.Slices;
 
 /** A folder of label files without images. They are read at the scale of a run, and their images are written on their own grids. */

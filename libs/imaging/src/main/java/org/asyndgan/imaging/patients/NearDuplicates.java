@@ -12,12 +12,12 @@ import org.asyndgan.base.CodedException;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.Progress;
 import org.asyndgan.imaging.access.FileMemo;
+import org.asyndgan.imaging.access.SizeLimits;
 import org.asyndgan.imaging.file.ImageDecoder;
 import org.asyndgan.imaging.image.Augmentation;
 import org.asyndgan.imaging.image.Dihedral;
 import org.asyndgan.imaging.image.RawImage;
 import org.asyndgan.imaging.image.Resize;
-import org.asyndgan.imaging.access.SizeLimits;
 
 /**
  * Joins the patients of near-duplicate pictures, such as video frames, neighbouring slices and repeated exports.

@@ -10,8 +10,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.asyndgan.base.ErrorCode;
-import org.asyndgan.imaging.problem.DatasetException;
 import org.asyndgan.imaging.access.Listing;
+import org.asyndgan.imaging.problem.DatasetException;
 
 /**
  * Stops if ids or file names plainly suggest that several of a site's patients are one person, who would be counted

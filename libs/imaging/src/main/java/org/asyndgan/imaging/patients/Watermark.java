@@ -13,11 +13,11 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.asyndgan.base.CodedException;
+import org.asyndgan.imaging.access.Listing;
 import org.asyndgan.imaging.annotation.DicomLabels;
 import org.asyndgan.imaging.labels.Foreground;
 import org.asyndgan.imaging.labels.PictureFolder;
 import org.asyndgan.imaging.scan.Scan;
-import org.asyndgan.imaging.access.Listing;
 import org.asyndgan.imaging.volume.MaskDigest;
 import org.asyndgan.imaging.volume.VolumeFiles;
 

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.asyndgan.base.ErrorCode;
+import org.asyndgan.imaging.access.SizeLimits;
 import org.asyndgan.imaging.file.ImageDecoder;
 import org.asyndgan.imaging.file.ImageHeader;
 import org.asyndgan.imaging.file.Orientation;
@@ -26,7 +27,6 @@ import org.asyndgan.imaging.scan.Scan;
 import org.asyndgan.imaging.scan.ScanReading;
 import org.asyndgan.imaging.volume.FileFormats;
 import org.asyndgan.imaging.volume.Plane;
-import org.asyndgan.imaging.access.SizeLimits;
 
 /**
  * A decoded case at native resolution.

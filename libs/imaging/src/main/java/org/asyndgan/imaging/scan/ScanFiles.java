@@ -13,11 +13,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.PrivateNames;
+import org.asyndgan.imaging.access.Listing;
 import org.asyndgan.imaging.names.Names;
 import org.asyndgan.imaging.problem.DatasetException;
 import org.asyndgan.imaging.volume.DicomPicture;
 import org.asyndgan.imaging.volume.FileFormats;
-import org.asyndgan.imaging.access.Listing;
 import org.asyndgan.imaging.volume.VolumeFiles;
 
 /**

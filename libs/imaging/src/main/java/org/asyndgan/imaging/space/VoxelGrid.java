@@ -1,8 +1,7 @@
 package org.asyndgan.imaging.space;
 
-import java.util.stream.IntStream;
-import org.asyndgan.imaging.space.Vector;
 import java.util.Arrays;
+import java.util.stream.IntStream;
 
 /**
  * Converts between three addresses of a scan's voxels: patient coordinates (LPS, mm), the indices (i, j, k) of its file, and
@@ -35,15 +34,15 @@ public final class VoxelGrid {
         this.size = size;
         this.axes = axes;
         this.steps = steps;
-        this.first = IntStream.range(0, 3).map(axis -> Math.max(0, -steps[axis] * (size[axis] - 1))).sum();
+        this.first = IntStream.range(0, 3)
+                .map(axis -> Math.max(0, -steps[axis] * (size[axis] - 1)))
+                .sum();
         this.across = axes[0];
         this.down = axes[1];
         double[] front = Vector.normal(across, down);
         this.normal = Vector.plus(new double[3], Math.signum(Vector.dot(front, axes[2])), front);
         this.corners = new double[Math.max(2, size(2))][];
-        Arrays.setAll(
-                corners,
-                k -> k < size(2) ? origins[k] : Vector.plus(corners[0], 1, axes[2]));
+        Arrays.setAll(corners, k -> k < size(2) ? origins[k] : Vector.plus(corners[0], 1, axes[2]));
         this.heights = Arrays.stream(corners)
                 .mapToDouble(corner -> Vector.dot(corner, normal))
                 .toArray();

@@ -1,6 +1,5 @@
 package org.asyndgan.imaging.volume;
 
-import org.asyndgan.imaging.access.SizeLimits;
 import java.io.IOException;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
@@ -12,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.asyndgan.imaging.access.SizeLimits;
 
 /** Reads AFNI's data sets: a text header {@code .HEAD}, with its voxels in a file {@code .BRIK}. Sub-bricks count channels. */
 final class AfniFile implements VolumeFormat {

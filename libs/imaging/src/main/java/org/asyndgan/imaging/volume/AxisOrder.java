@@ -1,8 +1,8 @@
 package org.asyndgan.imaging.volume;
 
-import org.asyndgan.imaging.space.Vector;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.asyndgan.imaging.space.Vector;
 
 /**
  * A permutation of three axes with optional flips: source axis n maps to target {@link #axis}(n).

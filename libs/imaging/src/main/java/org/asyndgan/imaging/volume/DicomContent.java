@@ -1,11 +1,11 @@
 package org.asyndgan.imaging.volume;
 
-import org.asyndgan.imaging.dicom.FunctionalGroups;
-import org.asyndgan.imaging.dicom.DicomFrames;
 import java.util.Set;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.imaging.dicom.Conversions;
 import org.asyndgan.imaging.dicom.DicomFile;
+import org.asyndgan.imaging.dicom.DicomFrames;
+import org.asyndgan.imaging.dicom.FunctionalGroups;
 import org.asyndgan.imaging.dicom.Tag;
 
 /** What the header of a DICOM image says that it holds. */

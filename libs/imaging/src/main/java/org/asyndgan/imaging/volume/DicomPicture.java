@@ -1,7 +1,5 @@
 package org.asyndgan.imaging.volume;
 
-import org.asyndgan.imaging.dicom.FunctionalGroups;
-import org.asyndgan.imaging.dicom.DicomFrames;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.DoubleSummaryStatistics;
@@ -15,6 +13,8 @@ import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.imaging.dicom.Conversions;
 import org.asyndgan.imaging.dicom.DicomFile;
+import org.asyndgan.imaging.dicom.DicomFrames;
+import org.asyndgan.imaging.dicom.FunctionalGroups;
 import org.asyndgan.imaging.dicom.Tag;
 import org.asyndgan.imaging.image.RawImage;
 import org.asyndgan.imaging.volume.VolumeFormat.Use;
@@ -134,7 +134,10 @@ public final class DicomPicture {
                 && !DicomContent.isRadiograph(file);
         if (isDisplayed) {
             return RawImage.grey(
-                    height(), width(), 8, p -> Float.isNaN(values[p]) ? 0 : (int) (isInverted ? 255 - values[p] : values[p]));
+                    height(),
+                    width(),
+                    8,
+                    p -> Float.isNaN(values[p]) ? 0 : (int) (isInverted ? 255 - values[p] : values[p]));
         }
         DoubleSummaryStatistics range = IntStream.range(0, values.length)
                 .mapToDouble(p -> values[p])

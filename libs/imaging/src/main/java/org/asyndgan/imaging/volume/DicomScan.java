@@ -1,9 +1,5 @@
 package org.asyndgan.imaging.volume;
 
-import org.asyndgan.imaging.annotation.References;
-import org.asyndgan.imaging.dicom.FunctionalGroups;
-import org.asyndgan.imaging.dicom.DicomFrames;
-import org.asyndgan.imaging.access.Listing;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,8 +16,12 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.asyndgan.base.CodedException;
+import org.asyndgan.imaging.access.Listing;
+import org.asyndgan.imaging.annotation.References;
 import org.asyndgan.imaging.dicom.DataSet;
 import org.asyndgan.imaging.dicom.DicomFile;
+import org.asyndgan.imaging.dicom.DicomFrames;
+import org.asyndgan.imaging.dicom.FunctionalGroups;
 import org.asyndgan.imaging.dicom.Tag;
 
 /** The files or frames of one volume or picture within a folder, which a scanner or a planning system may have filled with a whole study. */

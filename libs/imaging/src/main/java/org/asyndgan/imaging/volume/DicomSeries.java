@@ -1,10 +1,5 @@
 package org.asyndgan.imaging.volume;
 
-import org.asyndgan.imaging.dicom.FunctionalGroups;
-import org.asyndgan.imaging.dicom.DicomFrames;
-import org.asyndgan.imaging.space.Vector;
-import org.asyndgan.imaging.access.SizeLimits;
-import org.asyndgan.imaging.access.Listing;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -19,9 +14,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
+import org.asyndgan.imaging.access.Listing;
+import org.asyndgan.imaging.access.SizeLimits;
 import org.asyndgan.imaging.dicom.Conversions;
 import org.asyndgan.imaging.dicom.DicomFile;
+import org.asyndgan.imaging.dicom.DicomFrames;
+import org.asyndgan.imaging.dicom.FunctionalGroups;
 import org.asyndgan.imaging.dicom.Tag;
+import org.asyndgan.imaging.space.Vector;
 import org.asyndgan.imaging.volume.DicomScan.Source;
 import org.asyndgan.imaging.volume.DicomSlice.Place;
 import org.asyndgan.imaging.volume.VolumeFormat.Use;
@@ -269,7 +269,7 @@ final class DicomSeries {
                 DicomSlice slice = slices.get(k);
                 var rescaling = Rescaling.of(
                         slice.file(), slice.groups(), slice.source().index(), use);
-voxels[k] = decoder.decode(frames, slice.source().index(), rescaling);
+                voxels[k] = decoder.decode(frames, slice.source().index(), rescaling);
                 rounding = Math.max(rounding, rescaling.rounding());
             }
         }

@@ -1,13 +1,13 @@
 package org.asyndgan.imaging.volume;
 
-import org.asyndgan.imaging.dicom.FunctionalGroups;
-import org.asyndgan.imaging.dicom.DicomFrames;
-import org.asyndgan.imaging.space.Vector;
-import org.asyndgan.imaging.access.Listing;
 import java.util.Arrays;
 import java.util.Optional;
+import org.asyndgan.imaging.access.Listing;
 import org.asyndgan.imaging.dicom.DicomFile;
+import org.asyndgan.imaging.dicom.DicomFrames;
+import org.asyndgan.imaging.dicom.FunctionalGroups;
 import org.asyndgan.imaging.dicom.Tag;
+import org.asyndgan.imaging.space.Vector;
 import org.asyndgan.imaging.volume.DicomScan.Source;
 
 /**

@@ -1,11 +1,11 @@
 package org.asyndgan.imaging.volume;
 
-import org.asyndgan.imaging.space.VoxelGrid;
-import org.asyndgan.imaging.space.Vector;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.asyndgan.imaging.space.Vector;
+import org.asyndgan.imaging.space.VoxelGrid;
 
 /**
  * Maps voxel indices to patient coordinates (DICOM LPS, mm).

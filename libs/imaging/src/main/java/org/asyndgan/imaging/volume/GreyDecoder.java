@@ -1,7 +1,7 @@
 package org.asyndgan.imaging.volume;
 
-import org.asyndgan.imaging.dicom.DicomFrames;
 import java.nio.ByteBuffer;
+import org.asyndgan.imaging.dicom.DicomFrames;
 
 /**
  * Decodes grey frames to their modality's unit. Not thread-safe.

@@ -1,12 +1,12 @@
 package org.asyndgan.imaging.volume;
 
-import org.asyndgan.imaging.space.Vector;
 import java.io.IOException;
 import java.nio.ByteOrder;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import org.asyndgan.imaging.space.Vector;
 import org.asyndgan.imaging.volume.VolumeFiles.Segment;
 import org.asyndgan.imaging.volume.VoxelData.Encoding;
 

@@ -1,6 +1,5 @@
 package org.asyndgan.imaging.volume;
 
-import org.asyndgan.imaging.space.Vector;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -11,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.asyndgan.imaging.space.Vector;
 
 /** Reads FreeSurfer's MGH files, which are big endian and in RAS. Their frames count channels. */
 final class MghFile implements VolumeFormat {

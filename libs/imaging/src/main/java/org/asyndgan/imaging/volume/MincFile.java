@@ -1,6 +1,5 @@
 package org.asyndgan.imaging.volume;
 
-import org.asyndgan.imaging.space.Vector;
 import io.jhdf.HdfFile;
 import io.jhdf.api.Dataset;
 import io.jhdf.api.Node;
@@ -15,6 +14,7 @@ import java.util.Optional;
 import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
 import org.asyndgan.base.CodedException;
+import org.asyndgan.imaging.space.Vector;
 
 /**
  * Reads MINC 2, which is HDF5 with positions in RAS. One axis that is not spatial may count channels.

@@ -1,6 +1,5 @@
 package org.asyndgan.imaging.volume;
 
-import org.asyndgan.imaging.access.SizeLimits;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -14,6 +13,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.asyndgan.imaging.access.SizeLimits;
 
 /**
  * Reads NIfTI-1 and NIfTI-2 files in either byte order. Axes after the third count channels.

@@ -1,9 +1,9 @@
 package org.asyndgan.imaging.volume;
 
-import org.asyndgan.imaging.space.Vector;
 import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.asyndgan.imaging.space.Vector;
 
 /** The anatomical plane nearest to the slices. */
 public enum Plane {

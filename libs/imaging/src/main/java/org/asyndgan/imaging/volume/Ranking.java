@@ -40,7 +40,9 @@ public sealed interface Ranking {
                 return Optional.empty();
             }
             int[] counts = new int[BINS];
-            return Arrays.stream(slices).allMatch(slice -> add(slice, counts)) ? Optional.of(new Counted(counts)) : Optional.empty();
+            return Arrays.stream(slices).allMatch(slice -> add(slice, counts))
+                    ? Optional.of(new Counted(counts))
+                    : Optional.empty();
         }
 
         private static boolean add(float[] slice, int[] counts) {

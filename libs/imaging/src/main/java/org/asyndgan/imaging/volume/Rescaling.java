@@ -1,9 +1,9 @@
 package org.asyndgan.imaging.volume;
 
-import org.asyndgan.imaging.dicom.FunctionalGroups;
 import java.util.Optional;
 import org.asyndgan.imaging.dicom.DataSet;
 import org.asyndgan.imaging.dicom.DicomFile;
+import org.asyndgan.imaging.dicom.FunctionalGroups;
 import org.asyndgan.imaging.dicom.Tag;
 import org.asyndgan.imaging.volume.VolumeFormat.Use;
 

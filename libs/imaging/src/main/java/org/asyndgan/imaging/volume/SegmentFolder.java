@@ -1,6 +1,5 @@
 package org.asyndgan.imaging.volume;
 
-import org.asyndgan.imaging.access.Listing;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -14,6 +13,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.format.Json;
+import org.asyndgan.imaging.access.Listing;
 import org.asyndgan.imaging.volume.VolumeFiles.Segment;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.StreamReadFeature;

@@ -1,8 +1,5 @@
 package org.asyndgan.imaging.volume;
 
-import org.asyndgan.imaging.space.VoxelGrid;
-import org.asyndgan.imaging.access.SizeLimits;
-import org.asyndgan.imaging.access.Listing;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -24,11 +21,15 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
+import org.asyndgan.imaging.access.Listing;
+import org.asyndgan.imaging.access.SizeLimits;
 import org.asyndgan.imaging.annotation.DicomLabel;
 import org.asyndgan.imaging.annotation.DicomLabels;
 import org.asyndgan.imaging.image.RawImage;
 import org.asyndgan.imaging.image.VoxelCentres;
 import org.asyndgan.imaging.image.VoxelCentres.LengthUnit;
+import org.asyndgan.imaging.space.Vector;
+import org.asyndgan.imaging.space.VoxelGrid;
 import org.asyndgan.imaging.volume.VolumeFiles.Segment;
 import org.asyndgan.imaging.volume.VolumeFormat.Use;
 
@@ -318,8 +319,12 @@ public final class Slices {
                 .collect(Collectors.groupingBy(Segment::file, LinkedHashMap::new, Collectors.toList()));
         boolean isDicom = VolumeFiles.isDicomLabel(label);
         byFile.forEach((file, segments) -> {
-            Function<Segment, BitSet> voxels =
-                    isDicom ? dicomVoxels(file, byIndex) : layerVoxels(file, segments.stream().anyMatch(one -> one.value() != Segment.ANY) || file.equals(label), byIndex);
+            Function<Segment, BitSet> voxels = isDicom
+                    ? dicomVoxels(file, byIndex)
+                    : layerVoxels(
+                            file,
+                            segments.stream().anyMatch(one -> one.value() != Segment.ANY) || file.equals(label),
+                            byIndex);
             segments.forEach(one -> merger.add(one.name(), segmentValues.get(one.name()), voxels.apply(one)));
         });
         SegmentMerger.Merged merged = merger.merged();

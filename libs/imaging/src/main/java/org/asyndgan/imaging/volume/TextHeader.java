@@ -1,7 +1,5 @@
 package org.asyndgan.imaging.volume;
 
-import org.asyndgan.imaging.space.Vector;
-import org.asyndgan.imaging.access.SizeLimits;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -19,6 +17,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.TextFile;
+import org.asyndgan.imaging.access.SizeLimits;
+import org.asyndgan.imaging.space.Vector;
 
 /** The key-value header of an NRRD or MetaImage file. */
 final class TextHeader {

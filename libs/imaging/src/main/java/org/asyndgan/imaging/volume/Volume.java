@@ -1,12 +1,12 @@
 package org.asyndgan.imaging.volume;
 
-import org.asyndgan.imaging.access.SizeLimits;
 import java.nio.FloatBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import org.asyndgan.base.ChannelLimit;
+import org.asyndgan.imaging.access.SizeLimits;
 import org.asyndgan.imaging.volume.VolumeFormat.Use;
 
 /**
@@ -31,7 +31,14 @@ record Volume(
         float[][] chunks,
         List<String> remarks) {
 
-    Volume(Geometry geometry, boolean isPlaced, int sliceAxis, boolean isInverted, double rounding, float[] voxels, List<String> remarks) {
+    Volume(
+            Geometry geometry,
+            boolean isPlaced,
+            int sliceAxis,
+            boolean isInverted,
+            double rounding,
+            float[] voxels,
+            List<String> remarks) {
         this(geometry, isPlaced, sliceAxis, isInverted, rounding, new float[][] {voxels}, remarks);
     }
 

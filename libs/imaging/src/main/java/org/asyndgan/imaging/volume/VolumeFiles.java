@@ -1,6 +1,5 @@
 package org.asyndgan.imaging.volume;
 
-import org.asyndgan.imaging.access.SizeLimits;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -22,6 +21,7 @@ import java.util.zip.ZipException;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FileErrors;
+import org.asyndgan.imaging.access.SizeLimits;
 import org.asyndgan.imaging.annotation.DicomLabel;
 import org.asyndgan.imaging.annotation.DicomLabels;
 import org.asyndgan.imaging.volume.VolumeFormat.Use;

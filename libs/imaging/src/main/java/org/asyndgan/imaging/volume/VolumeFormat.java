@@ -1,6 +1,5 @@
 package org.asyndgan.imaging.volume;
 
-import org.asyndgan.imaging.access.Listing;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,6 +9,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
+import org.asyndgan.imaging.access.Listing;
 import org.asyndgan.imaging.volume.VolumeFiles.Segment;
 
 /** A reader for one file format. {@link FileFormats} lists the formats. */

@@ -13,12 +13,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.asyndgan.imaging.access.Listing;
 import org.asyndgan.imaging.patients.CaseFiles;
 import org.asyndgan.imaging.patients.HeldOut;
 import org.asyndgan.imaging.patients.Split;
 import org.asyndgan.imaging.prepared.TestImages;
 import org.asyndgan.imaging.problem.DatasetException;
-import org.asyndgan.imaging.access.Listing;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -285,7 +285,8 @@ class DatasetFolderTest {
         void aFolderWithoutSites() {
             refused(
                     () -> DatasetFolder.open(root),
-                    "Folder " + root + " contains no site. A site is a folder with the subfolders images and labels, or a DICOM export with RTSTRUCT or SEG."
+                    "Folder " + root
+                            + " contains no site. A site is a folder with the subfolders images and labels, or a DICOM export with RTSTRUCT or SEG."
                             + " (ADG-203)");
         }
 

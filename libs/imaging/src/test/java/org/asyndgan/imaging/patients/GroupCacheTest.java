@@ -8,9 +8,9 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.asyndgan.imaging.access.Listing;
 import org.asyndgan.imaging.layout.SiteFolder;
 import org.asyndgan.imaging.output.PngFile;
-import org.asyndgan.imaging.access.Listing;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

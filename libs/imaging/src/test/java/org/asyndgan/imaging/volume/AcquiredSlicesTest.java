@@ -2,12 +2,12 @@ package org.asyndgan.imaging.volume;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.asyndgan.imaging.space.Vector;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.asyndgan.imaging.space.Vector;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -14,13 +14,13 @@ import static org.asyndgan.imaging.volume.DicomExamples.lossyJpeg;
 import static org.asyndgan.imaging.volume.DicomExamples.runLengths;
 import static org.asyndgan.imaging.volume.DicomExamples.ultrasound;
 
-import org.asyndgan.imaging.dicom.DicomFrames;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.stream.IntStream;
 import org.asyndgan.imaging.dicom.DicomFile;
+import org.asyndgan.imaging.dicom.DicomFrames;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -240,20 +240,35 @@ class DicomSeriesTest {
             List<Path> series = List.of(folder.resolve("images/p1"));
 
             // The head is at the top of both, and the front at the left of a sagittal slice.
-            assertThat(Slices.read(series, Optional.of(Plane.CORONAL)).channels().getFirst())
+            assertThat(Slices.read(series, Optional.of(Plane.CORONAL))
+                            .channels()
+                            .getFirst())
                     .isDeepEqualTo(new float[][] {{20, 21, 22, 10, 11, 12}, {23, 24, 25, 13, 14, 15}});
-            assertThat(Arrays.asList(Slices.read(series, Optional.of(Plane.SAGITTAL)).channels().getFirst()))
-                    .containsExactlyInAnyOrder(new float[] {20, 23, 10, 13}, new float[] {21, 24, 11, 14}, new float[] {22, 25, 12, 15});
+            assertThat(Arrays.asList(Slices.read(series, Optional.of(Plane.SAGITTAL))
+                            .channels()
+                            .getFirst()))
+                    .containsExactlyInAnyOrder(
+                            new float[] {20, 23, 10, 13}, new float[] {21, 24, 11, 14}, new float[] {22, 25, 12, 15});
         }
 
         @Test
         void largeSlicesThatAreEncodedDifferently() throws IOException {
             int[] words = Arrays.copyOf(new int[] {0x7fff, 0x0800, 5}, 256 * 256);
             new DicomWriter(1, 256, words).whole(0x00280120, 5).write(images("a"));
-            new DicomWriter(2, 256, words).whole(0x00280101, 12).whole(0x00280102, 11).whole(0x00280120, 5).write(images("b"));
-            new DicomWriter(3, 256, words).whole(0x00280101, 12).whole(0x00280102, 11).rescale(0.5, 1).write(images("c"));
+            new DicomWriter(2, 256, words)
+                    .whole(0x00280101, 12)
+                    .whole(0x00280102, 11)
+                    .whole(0x00280120, 5)
+                    .write(images("b"));
+            new DicomWriter(3, 256, words)
+                    .whole(0x00280101, 12)
+                    .whole(0x00280102, 11)
+                    .rescale(0.5, 1)
+                    .write(images("c"));
 
-            float[][] slices = Slices.read(List.of(folder.resolve("images/p1")), Optional.empty()).channels().getFirst();
+            float[][] slices = Slices.read(List.of(folder.resolve("images/p1")), Optional.empty())
+                    .channels()
+                    .getFirst();
 
             assertThat(slices[0]).startsWith(32767, 2048, Float.NaN, 0);
             assertThat(slices[1]).startsWith(-1, -2048, Float.NaN, 0);

@@ -1,12 +1,12 @@
 package org.asyndgan.imaging.volume;
 
-import org.asyndgan.imaging.access.Listing;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.asyndgan.imaging.access.Listing;
 import org.asyndgan.imaging.image.RawImage;
 
 /** The first channel and the labels of the case in a folder with images and labels. */

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import org.asyndgan.imaging.access.SizeLimits;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -23,6 +22,7 @@ import java.util.zip.DeflaterOutputStream;
 import java.util.zip.GZIPOutputStream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.asyndgan.base.JvmErrors;
+import org.asyndgan.imaging.access.SizeLimits;
 import org.asyndgan.imaging.file.ImageDecoder;
 import org.asyndgan.imaging.file.TiffBytes;
 import org.asyndgan.imaging.prepared.TestImages;

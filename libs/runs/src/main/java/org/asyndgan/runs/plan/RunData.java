@@ -18,12 +18,12 @@ import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FolderTree;
 import org.asyndgan.base.Progress;
 import org.asyndgan.base.Sha256;
+import org.asyndgan.imaging.access.Listing;
 import org.asyndgan.imaging.layout.DatasetFolder;
 import org.asyndgan.imaging.layout.FileList;
 import org.asyndgan.imaging.layout.FrozenSite;
 import org.asyndgan.imaging.layout.SiteFolder;
 import org.asyndgan.imaging.patients.CaseFiles;
-import org.asyndgan.imaging.access.Listing;
 
 /**
  * The folder {@code data} of a local run, with one {@link FrozenSite} per site. Files that the user adds later are ignored,

@@ -1,6 +1,5 @@
 package org.asyndgan.imaging.output.dicom;
 
-import org.asyndgan.imaging.annotation.DicomLabels;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -14,12 +13,13 @@ import java.util.Locale;
 import java.util.function.IntUnaryOperator;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.asyndgan.imaging.annotation.DicomLabels;
 import org.asyndgan.imaging.dicom.DataSetBuilder;
 import org.asyndgan.imaging.dicom.DicomFile;
 import org.asyndgan.imaging.dicom.Tag;
 import org.asyndgan.imaging.dicom.TransferSyntax;
-import org.asyndgan.imaging.volume.DicomScan;
 import org.asyndgan.imaging.space.VoxelGrid;
+import org.asyndgan.imaging.volume.DicomScan;
 
 /**
  * A predicted mask of a DICOM scan, as a new series in the scan's study and frame of reference. It repeats the patient's name

@@ -1,6 +1,5 @@
 package org.asyndgan.imaging.output.dicom;
 
-import org.asyndgan.imaging.output.dicom.PredictedLabel;
 import java.awt.Color;
 import java.awt.color.ColorSpace;
 import java.util.ArrayList;
@@ -9,10 +8,10 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
-import org.asyndgan.imaging.output.dicom.PredictedLabel.Origin;
-import org.asyndgan.imaging.output.dicom.PredictedLabel.Structure;
 import org.asyndgan.imaging.dicom.DataSetBuilder;
 import org.asyndgan.imaging.dicom.Tag;
+import org.asyndgan.imaging.output.dicom.PredictedLabel.Origin;
+import org.asyndgan.imaging.output.dicom.PredictedLabel.Structure;
 import org.asyndgan.imaging.space.VoxelGrid;
 
 /** Encodes a prediction as a binary Segmentation (PS3.3, A.51), with one frame per class and slice that is not empty. */

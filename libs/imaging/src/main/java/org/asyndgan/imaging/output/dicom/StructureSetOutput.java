@@ -1,15 +1,14 @@
 package org.asyndgan.imaging.output.dicom;
 
-import org.asyndgan.imaging.output.dicom.PredictedLabel;
 import java.awt.Color;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
-import org.asyndgan.imaging.output.dicom.PredictedLabel.Origin;
-import org.asyndgan.imaging.output.dicom.PredictedLabel.Structure;
 import org.asyndgan.imaging.dicom.DataSetBuilder;
 import org.asyndgan.imaging.dicom.Tag;
+import org.asyndgan.imaging.output.dicom.PredictedLabel.Origin;
+import org.asyndgan.imaging.output.dicom.PredictedLabel.Structure;
 import org.asyndgan.imaging.space.VoxelGrid;
 
 /** Encodes a prediction as an RT Structure Set (PS3.3, A.19). A hole is a contour inside another one. */
