@@ -1,6 +1,7 @@
-"""Segments one NIfTI scan or one picture in PyTorch, as `asyndgan segment --predict` does.
+"""Segments one NIfTI scan or one picture in PyTorch, as `asyndgan segment --predict` does before its clean-up.
 
-Needs torch, numpy, nibabel and Pillow. Unlike `segment`, this example does not check that the scan suits the network.
+Needs torch, numpy, nibabel and Pillow. Unlike `segment`, this example does not check that the scan suits the network,
+and neither finds the region of the training in a whole scan nor removes stray pieces.
 """
 import argparse
 import hashlib

@@ -23,6 +23,7 @@ import org.asyndgan.segmentation.prediction.DicomMasks;
 import org.asyndgan.segmentation.prediction.MaskLegend;
 import org.asyndgan.segmentation.prediction.PictureScale;
 import org.asyndgan.segmentation.prediction.Prediction;
+import org.asyndgan.segmentation.prediction.ScanCleanup;
 import org.asyndgan.segmentation.worker.SegmentationTrainer;
 import org.asyndgan.segmentation.worker.SegmenterProperties;
 import org.asyndgan.unet.ModelFiles;
@@ -169,6 +170,7 @@ public final class SegmentCommand implements Callable<Integer> {
         if (ModelFiles.kindOf(file).equals(Optional.of(TrainingSet.Kind.ASYNDGAN))) {
             screen.note(ModelFiles.NOT_FINE_TUNED);
         }
+        ScanCleanup.describe(file).ifPresent(screen::note);
         screen.stage("Segmenting " + predict + " on " + Engine.describe());
     }
 }

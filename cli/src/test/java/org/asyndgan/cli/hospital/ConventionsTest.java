@@ -294,6 +294,34 @@ class ConventionsTest {
     }
 
     @Test
+    void aHospitalsModelFindsItsRegionInAWholeScanAndRefusesAScanWithoutIt() throws IOException {
+        hospital(8, Abdomen::of);
+        printed(evaluate());
+        int plane = Abdomen.SIDE * Abdomen.SIDE;
+        List<Integer> turned = NEW.turned().image().voxels();
+        List<Integer> size = List.of(Abdomen.SIDE, Abdomen.SIDE, 14);
+        // Slices 8 and 9 are the abdomen. The first two have a liver on the wrong side, and the others only fat.
+        TestVolume.Values elsewhere = (x, y, z) -> Math.min(z < 2 ? 80 : -60, turned.get(y * Abdomen.SIDE + x));
+        TestVolume.of(size, NEW.image().spacing(), elsewhere).write(folder.resolve("images/leg.nii"));
+        TestVolume.of(
+                        size,
+                        NEW.image().spacing(),
+                        (x, y, z) -> z / 2 == 4
+                                ? NEW.image().voxels().get(z % 2 * plane + y * Abdomen.SIDE + x)
+                                : elsewhere.at(x, y, z))
+                .write(folder.resolve("images/whole.nii"));
+
+        assertThat(refused(predict(folder.resolve("out"), folder.resolve("images"))))
+                .contains("leg.nii does not seem to show the region", "320 x 320 mm, and 20 mm", "1 of 2");
+
+        assertThat(folder.resolve("masks/leg.nii.gz")).doesNotExist();
+        List<Integer> found = mask("whole").voxels();
+        assertThat(found.subList(0, 8 * plane)).containsOnly(0);
+        assertThat(NEW.labels().dice(new TestVolume(size, size, found.subList(8 * plane, 10 * plane))))
+                .isGreaterThan(0.8);
+    }
+
+    @Test
     void scoresAModelOnTestCasesAloneButNeverAgainstItsOwnMasks() throws IOException {
         hospital(7, Abdomen::of);
         String[] score = {"evaluate", "--weights=" + centre, "--data=" + site(), "--out=" + folder.resolve("out")};

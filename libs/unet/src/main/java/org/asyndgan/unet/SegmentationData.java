@@ -1,8 +1,10 @@
 package org.asyndgan.unet;
 
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -17,6 +19,8 @@ import org.asyndgan.imaging.prepared.CaseMemory;
 import org.asyndgan.imaging.prepared.SiteDataset;
 import org.asyndgan.imaging.problem.DatasetException;
 import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.unet.region.RegionSurvey;
+import org.asyndgan.unet.region.TrainedRegion;
 
 /**
  * The real samples of some sites at a run's scale. Maps are keyed by site and omit sites without samples.
@@ -24,9 +28,12 @@ import org.asyndgan.protocol.RunSettings;
  *
  * @param trainingBySite {@code image.views} crops per training image, quantised to 8 bits like synthetic images
  * @param validationBySite samples for model selection; empty unless a manifest lists some
+ * @param region that of the training cases
  */
 public record SegmentationData(
-        Map<String, List<TrainingSample>> trainingBySite, Map<String, List<TrainingSample>> validationBySite) {
+        Map<String, List<TrainingSample>> trainingBySite,
+        Map<String, List<TrainingSample>> validationBySite,
+        Optional<TrainedRegion> region) {
 
     /**
      * Takes the held-out samples of all sites, and the training samples of the sites in {@code toTrainOn}.
@@ -42,12 +49,14 @@ public record SegmentationData(
         Map<String, List<TrainingSample>> training = new TreeMap<>();
         Map<String, List<TrainingSample>> tested = new TreeMap<>();
         Map<String, List<TrainingSample>> validation = new TreeMap<>();
+        List<SiteDataset> trainedOn = new ArrayList<>();
         for (SiteFolder site : sites) {
             SiteDataset data = loader.apply(used(site, toTrainOn));
             validation.put(site.name(), data.validationSamples());
             tested.put(site.name(), data.testSamples());
             if (data.trainSize() > 0) {
                 training.put(site.name(), windows(run, data));
+                trainedOn.add(data);
             }
         }
         validation.values().removeIf(List::isEmpty);
@@ -59,7 +68,16 @@ public record SegmentationData(
                             + " contain only background and cannot be scored. At least one must contain foreground."
                             + " Change the split.");
         }
-        return new SegmentationData(training, validation);
+        return new SegmentationData(training, validation, regionOf(run, trainedOn));
+    }
+
+    /** Measures the region that the training cases of these sites show. */
+    public static Optional<TrainedRegion> regionOf(RunSettings run, List<SiteDataset> sites) {
+        return RegionSurvey.of(
+                run,
+                () -> sites.stream()
+                        .flatMap(site -> site.caseMasks(Split.TRAIN, run.image().sliceSpacing()).stream())
+                        .toList());
     }
 
     private static SiteFolder used(SiteFolder site, Collection<String> toTrainOn) {

@@ -17,7 +17,7 @@ import org.asyndgan.nn.network.Network;
 import org.asyndgan.protocol.RunSettings;
 
 /**
- * Predicts the mask of a whole case on the case's own grid. Both scores and {@code segment --predict} come from here.
+ * Predicts the mask of a whole case on the case's own grid. Scores use it as it is, and {@code segment --predict} cleans it.
  *
  * <p>Each slice is normalised and resampled as in training. The network sees only its {@link BodyWindow}, in sliding windows
  * if that is large. The class probabilities, not the classes, are resampled back, which gives smooth outlines. Not thread-safe.

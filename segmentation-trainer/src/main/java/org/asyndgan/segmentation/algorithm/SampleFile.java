@@ -15,6 +15,7 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.LazyList;
+import org.asyndgan.imaging.image.CaseMask;
 import org.asyndgan.imaging.image.EightBit;
 import org.asyndgan.imaging.image.FieldOfView;
 import org.asyndgan.imaging.image.LabelMap;
@@ -137,6 +138,18 @@ public final class SampleFile implements AutoCloseable {
             start = end;
         }
         return volumes;
+    }
+
+    /** The masks of the {@link #volumes}. Each access reads from the file. */
+    public List<CaseMask> masks() {
+        List<List<TrainingSample>> volumes = volumes();
+        List<FieldOfView> fields = List.copyOf(views.values());
+        return new LazyList<>(
+                volumes.size(),
+                i -> CaseMask.generate(
+                                volumes.get(i).size(),
+                                z -> volumes.get(i).get(z).labels())
+                        .within(fields.get(i)));
     }
 
     /** The indices of the run's foreground labels that no stored mask has. */

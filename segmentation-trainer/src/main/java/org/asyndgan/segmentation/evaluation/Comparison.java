@@ -32,6 +32,7 @@ import org.asyndgan.unet.SegmentationTraining;
 import org.asyndgan.unet.TestSet;
 import org.asyndgan.unet.TrainingSet;
 import org.asyndgan.unet.UNetScore;
+import org.asyndgan.unet.region.TrainedRegion;
 
 /**
  * Trains and evaluates the U-Nets of one seed.
@@ -193,7 +194,8 @@ public final class Comparison {
     }
 
     private void save(TrainingSet set, SegmentationTraining uNet) {
-        NetworkFile network = uNet.file(set.kind(), Map.of()).with(LabelLegend.METADATA, legend);
+        NetworkFile network = TrainedRegion.stored(real.region(), uNet.file(set.kind(), Map.of()))
+                .with(LabelLegend.METADATA, legend);
         folder.write(fileOf(set, NETWORK), network::writeInPlace);
     }
 

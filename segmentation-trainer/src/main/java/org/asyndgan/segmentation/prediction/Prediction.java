@@ -35,6 +35,8 @@ import org.asyndgan.runtime.checkpoint.NetworkFile;
 import org.asyndgan.unet.BrightnessRange;
 import org.asyndgan.unet.SampleAugmentation;
 import org.asyndgan.unet.Segmenter;
+import org.asyndgan.unet.region.RegionMask;
+import org.asyndgan.unet.region.TrainedRegion;
 
 /**
  * Segments pictures and volumes with a trained network.
@@ -106,7 +108,9 @@ public record Prediction(
                 warnings.add("Some files could not be assigned to a case. If they have earlier masks in " + out
                         + ", those remain.");
             }
-            var differences = new ScanWarnings(run, file.find(BrightnessRange.METADATA, BrightnessRange.class));
+            var cleanup = new ScanCleanup(run, TrainedRegion.in(file));
+            var differences =
+                    new ScanWarnings(run, file.find(BrightnessRange.METADATA, BrightnessRange.class), cleanup.region());
             Map<String, List<String>> casesByWarning = new LinkedHashMap<>();
             int masks = 0;
             try (var staging = new StagingFolder(out)) {
@@ -115,9 +119,11 @@ public record Prediction(
                     Optional<String> failure = segment(cases.get(i), run, scan -> {
                         check(scan, run, warnings);
                         Consumer<LabelMap> writer = output.writerOf(cases.get(before), scan, staging);
-                        LabelMap mask = segmenter.predict(scan, part -> progress.accept(before + part, cases.size()));
+                        RegionMask cleaned = cleanup.of(
+                                scan, segmenter.predict(scan, part -> progress.accept(before + part, cases.size())));
+                        LabelMap mask = cleaned.mask();
                         differences
-                                .of(scan, mask)
+                                .of(scan, cleaned)
                                 .forEach(warning -> casesByWarning
                                         .computeIfAbsent(warning, first -> new ArrayList<>())
                                         .add(output.mask(scan.files()).toString()));

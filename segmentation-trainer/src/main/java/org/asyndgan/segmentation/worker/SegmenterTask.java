@@ -16,6 +16,7 @@ import org.asyndgan.protocol.RoundNetwork;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SyntheticSample;
 import org.asyndgan.runtime.RunTask;
+import org.asyndgan.runtime.checkpoint.NetworkFile;
 import org.asyndgan.runtime.checkpoint.SnapshotFolder;
 import org.asyndgan.runtime.checkpoint.SnapshotSchedule;
 import org.asyndgan.runtime.checkpoint.TrainingIdentity;
@@ -28,6 +29,8 @@ import org.asyndgan.segmentation.algorithm.StyleMedians;
 import org.asyndgan.unet.ModelFiles;
 import org.asyndgan.unet.SegmentationTraining;
 import org.asyndgan.unet.TrainingSet;
+import org.asyndgan.unet.region.RegionSurvey;
+import org.asyndgan.unet.region.TrainedRegion;
 
 /** Collects a run's final synthetic data set, trains a U-Net on it, one step per poll, and then conducts the rounds at the sites. */
 final class SegmenterTask implements RunTask, AutoCloseable {
@@ -169,7 +172,8 @@ final class SegmenterTask implements RunTask, AutoCloseable {
     }
 
     private void save(TrainingSet set, SegmentationTraining uNet, String name) {
-        write(name, uNet.file(set.kind(), Map.of(ModelFiles.SAMPLES, Integer.toString(synthetic.size())))::writeTo);
+        NetworkFile file = uNet.file(set.kind(), Map.of(ModelFiles.SAMPLES, Integer.toString(synthetic.size())));
+        write(name, TrainedRegion.stored(RegionSurvey.of(run, received::masks), file)::writeTo);
     }
 
     private void write(String name, AtomicFile.Writing writing) {

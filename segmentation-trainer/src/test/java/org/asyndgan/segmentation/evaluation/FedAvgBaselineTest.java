@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.within;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.image.TrainingSample;
@@ -53,7 +54,7 @@ class FedAvgBaselineTest {
                 }
             }
 
-            new FedAvgBaseline(run, new SegmentationData(sites, Map.of()), Map.of("a", 1, "b", 3))
+            new FedAvgBaseline(run, new SegmentationData(sites, Map.of(), Optional.empty()), Map.of("a", 1, "b", 3))
                     .train(global, step -> {});
 
             assertThat(global.isFinished()).isTrue();

@@ -40,6 +40,7 @@ import org.asyndgan.runtime.telemetry.Meters;
 import org.asyndgan.runtime.telemetry.Telemetry;
 import org.asyndgan.runtime.telemetry.WorkerHealth;
 import org.asyndgan.segmentation.algorithm.SampleInbox;
+import org.asyndgan.unet.region.TrainedRegion;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
@@ -89,6 +90,34 @@ class SegmenterTaskTest implements SampleInbox {
         assertThat(meters.counter("asyndgan.segmenter.steps").count()).isEqualTo(STEPS);
         assertThat(NetworkFile.read(folder.resolve("state/network.safetensors")).run())
                 .contains(RUN);
+    }
+
+    @Test
+    void storesTheRegionOfTheSyntheticVolumesWithTheNetwork() throws IOException {
+        RunSettings run = RUN.with(Map.of("image.plane", "AXIAL", "image.spacing", 2.0, "image.sliceSpacing", 3.0))
+                .with("image.labels", List.of(0, 1))
+                .with("image.classNames", List.of("background", "liver"))
+                .with("image.classProfiles", List.of("1: size=9~1 width=9~1 x=0.5~0.01 y=0.5~0.01"));
+        try (SegmenterTask task = open("state", run)) {
+            SyntheticSample like = topic.getFirst();
+            topic.clear();
+            // Five volumes of two slices, each with two rows of liver across a field of 12 columns.
+            IntStream.range(0, 10)
+                    .forEach(i -> topic.add(SyntheticSample.of(
+                            GeneratorVersion.INITIAL,
+                            i,
+                            10,
+                            i % 2,
+                            like.toTrainingSample(),
+                            FieldOfView.whole(SIDE, 12),
+                            like.origin())));
+            finish(task);
+        }
+
+        TrainedRegion region = TrainedRegion.in(NetworkFile.read(folder.resolve("state/network.safetensors")))
+                .orElseThrow();
+        assertThat(region.spans()).extracting(TrainedRegion.Span::length).containsExactly(6.0, 32.0, 24.0);
+        assertThat(region.organs()).extracting(TrainedRegion.Organ::volume).containsExactly(6.0 * 4 * 24);
     }
 
     @Test
@@ -187,14 +216,18 @@ class SegmenterTaskTest implements SampleInbox {
     }
 
     private SegmenterTask open(String state) {
+        return open(state, RUN);
+    }
+
+    private SegmenterTask open(String state, RunSettings settings) {
         topic.clear();
         IntStream.range(0, SAMPLES).forEach(index -> topic.add(sample(index, SAMPLES, 0)));
         var task = new SegmenterTask(
-                RUN,
+                settings,
                 new SegmenterProperties(1),
                 folder.resolve(state),
                 this,
-                new SegmenterTelemetry(new Telemetry(events::add, new Meters(meters), health), RUN),
+                new SegmenterTelemetry(new Telemetry(events::add, new Meters(meters), health), settings),
                 Optional.of((path, run, samples, validation) -> writtenSamples = samples.expected()));
         task.recover();
         return task;

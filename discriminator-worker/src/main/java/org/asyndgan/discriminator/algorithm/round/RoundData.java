@@ -2,6 +2,7 @@ package org.asyndgan.discriminator.algorithm.round;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -18,6 +19,7 @@ import org.asyndgan.imaging.patients.Split;
 import org.asyndgan.imaging.prepared.SiteDataset;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.unet.SegmentationData;
+import org.asyndgan.unet.region.TrainedRegion;
 
 /**
  * A site's real data for the rounds.
@@ -31,6 +33,7 @@ import org.asyndgan.unet.SegmentationData;
  * @param validation the samples that select the weights of the site's own U-Net
  * @param patients the number of training patients
  * @param borrowed the borrowed patients; their ids never leave the site
+ * @param region that of the training cases, which only the site's own model files state
  */
 public record RoundData(
         SiteFolder cases,
@@ -38,10 +41,12 @@ public record RoundData(
         List<TrainingSample> ownTraining,
         List<TrainingSample> validation,
         int patients,
-        Set<String> borrowed) {
+        Set<String> borrowed,
+        Optional<TrainedRegion> region) {
 
     /** The data of a site that cannot read its files. */
-    static final RoundData NONE = new RoundData(SiteFolder.EMPTY, List.of(), List.of(), List.of(), 0, Set.of());
+    static final RoundData NONE =
+            new RoundData(SiteFolder.EMPTY, List.of(), List.of(), List.of(), 0, Set.of(), Optional.empty());
 
     /** Divides the images that were loaded from these cases for a run. */
     public static RoundData of(RunSettings run, SiteFolder cases, SiteDataset images) {
@@ -57,7 +62,8 @@ public record RoundData(
                 new LazyList<>(own.length, i -> training.get(own[i])),
                 withoutBody(run, images.validationSamples()),
                 images.imagesByPatient().size(),
-                borrowed);
+                borrowed,
+                SegmentationData.regionOf(run, List.of(images)));
     }
 
     private static List<TrainingSample> withoutBody(RunSettings run, List<TrainingSample> samples) {

@@ -36,6 +36,7 @@ import org.asyndgan.unet.TrainingSet;
 import org.asyndgan.unet.TrainingSet.Kind;
 import org.asyndgan.unet.dice.PatientScore;
 import org.asyndgan.unet.dice.SegmentationScore;
+import org.asyndgan.unet.region.TrainedRegion;
 
 /** The folder with a site's U-Nets of one run, and their scores on its patients. I/O errors are thrown as ADG-511. Not thread-safe. */
 public final class SiteModels {
@@ -227,7 +228,7 @@ public final class SiteModels {
     }
 
     private void save(String name, NetworkFile network) {
-        write(name, network.with(LabelLegend.METADATA, legend)::writeInPlace);
+        write(name, TrainedRegion.stored(data.region(), network).with(LabelLegend.METADATA, legend)::writeInPlace);
     }
 
     private void write(String name, AtomicFile.Writing writing) {

@@ -9,6 +9,7 @@ import java.util.TreeMap;
 import java.util.function.IntToDoubleFunction;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
+import org.asyndgan.imaging.image.Box;
 import org.asyndgan.imaging.profile.ClassProfile;
 import org.asyndgan.imaging.profile.Measure;
 import org.asyndgan.imaging.scan.Modality;
@@ -71,6 +72,18 @@ public record ClassSums(
                 x + other.x,
                 y + other.y,
                 both);
+    }
+
+    /** Takes the positions as fractions of a part of the slices, which have so many rows and columns. */
+    ClassSums within(Box part, int rows, int columns) {
+        return new ClassSums(
+                pixels,
+                slices,
+                area,
+                outline,
+                Math.clamp((x * columns - part.left() * pixels) / part.width(), 0, pixels),
+                Math.clamp((y * rows - part.top() * pixels) / part.height(), 0, pixels),
+                intensities);
     }
 
     double meanX() {

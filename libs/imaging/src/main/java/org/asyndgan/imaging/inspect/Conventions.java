@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.asyndgan.base.PatientMinimum;
+import org.asyndgan.imaging.image.Box;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.labels.ClassTable;
 import org.asyndgan.imaging.problem.Warning;
@@ -159,11 +160,13 @@ public record Conventions(RunProfile run) {
      * organ, so only the place counts there.
      *
      * @param mask class indices on the scan's grid, [slices · H, W]
+     * @param view the part of the slices that the training images show
      */
-    public List<String> unusualOrgans(Scan scan, LabelMap mask) {
-        return unusualOrgans(
-                ClassSums.of(scan, p -> run.classes().values().get(mask.at(p)), scan.suggestedChannels()),
-                scan.slices());
+    public List<String> unusualOrgans(Scan scan, LabelMap mask, Box view) {
+        Map<Integer, ClassSums> sums =
+                ClassSums.of(scan, p -> run.classes().values().get(mask.at(p)), scan.suggestedChannels());
+        sums.replaceAll((_, one) -> one.within(view, scan.height(), scan.width()));
+        return unusualOrgans(sums, scan.slices());
     }
 
     /** The same for a mask of this many slices that is measured already, by label value. */

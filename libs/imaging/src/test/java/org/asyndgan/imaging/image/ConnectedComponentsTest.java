@@ -22,4 +22,15 @@ class ConnectedComponentsTest {
         assertThat(objects.classOf(2)).isEqualTo(2);
         assertThat(objects.classOf(3)).isEqualTo(1);
     }
+
+    @Test
+    void joinsCornersOfAdjacentSlicesButNotTheRowsAtWhichTheyAreStacked() {
+        // 0 0   1 0   0 0
+        // 0 0   0 0   0 1
+        // 1 0   0 0   0 0
+        var objects = new ConnectedComponents(
+                LabelMap.of(9, 2, 2, new byte[] {0, 0, 0, 0, 1, 0, 1, 0, 0, 0, 0, 0, 0, 0, 0, 1, 0, 0}), 3);
+
+        assertThat(IntStream.of(4, 6, 15).map(objects::at).toArray()).containsExactly(1, 2, 2);
+    }
 }
