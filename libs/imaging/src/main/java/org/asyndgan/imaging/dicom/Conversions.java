@@ -8,21 +8,23 @@ public final class Conversions {
 
     private Conversions() {}
 
-    public static String byGdcm(Path file) {
-        return decompression(file, "gdcmconv --raw {} {}", "GDCM, the package libgdcm-tools");
+    public static String byGdcm(Path file, TransferSyntax syntax) {
+        return decompression(file, syntax, "gdcmconv --raw {} {}", "GDCM, the package libgdcm-tools");
     }
 
-    static String byPydicom(Path file) {
+    static String byPydicom(Path file, TransferSyntax syntax) {
         return decompression(
                 file,
+                syntax,
                 "python -c 'import sys, pydicom; d = pydicom.dcmread(sys.argv[1]);"
                         + " d.decompress(generate_instance_uid=False); d.save_as(sys.argv[1])' {}",
-                "pydicom 3 and pylibjpeg-openjpeg");
+                "pydicom 3, pylibjpeg and pylibjpeg-openjpeg");
     }
 
-    private static String decompression(Path file, String command, String needs) {
+    /** Only files that name the syntax are rewritten, because the tools also change others. */
+    private static String decompression(Path file, TransferSyntax syntax, String command, String needs) {
         return "Keep a copy of your data, and decompress the folder in place with `find -L " + quoted(folderOf(file))
-                + " -type f -exec " + command + " \\;` (needs " + needs
+                + " -type f -exec grep -qF " + syntax.uid() + " {} \\; -exec " + command + " \\;` (needs " + needs
                 + "). A folder further up converts all cases at once";
     }
 

@@ -49,6 +49,7 @@ public final class DicomFrames {
         this.unused = file.number(Tag.HIGH_BIT, stored - 1) + 1 - stored;
         requireSupported();
         requireRoom();
+        requireNoSurplus();
     }
 
     /** NumberOfFrames, which may be 0 or missing in a file with one frame. */
@@ -107,13 +108,25 @@ public final class DicomFrames {
         }
     }
 
+    private void requireNoSurplus() {
+        double bytes = Math.ceil((double) count * frameBits() / Byte.SIZE);
+        if (reading() == Reading.RAW
+                && file.pixelBytes() >= Math.max(bytes + 2, bytes + (double) frameBits() / Byte.SIZE)) {
+            throw file.refused("its " + file.pixelBytes() + " bytes hold more than the " + width + " x " + height
+                    + " x " + count + " pixels of " + allocated + " bits that it declares. Export it again");
+        }
+    }
+
     private Reading reading() {
         return file.syntax().reading();
     }
 
-    /** Whether two neighbours share their colour, as Y Y Cb Cr. */
+    /** Whether two neighbours share their colour, as Y Y Cb Cr. Some programs still declare that after decompressing a JPEG. */
     private boolean isSubsampled() {
-        return samples == 3 && reading() == Reading.RAW && photometric().endsWith("_422");
+        return samples == 3
+                && reading() == Reading.RAW
+                && photometric().endsWith("_422")
+                && file.pixelBytes() < 3.0 * count * height * width * allocated / Byte.SIZE;
     }
 
     private long frameBits() {

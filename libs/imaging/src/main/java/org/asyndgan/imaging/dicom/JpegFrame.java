@@ -151,7 +151,7 @@ final class JpegFrame {
     }
 
     private RuntimeException unsupported(String what) {
-        return file.refused("it is compressed as " + what + ". " + Conversions.byGdcm(file.path()));
+        return file.refused("it is compressed as " + what + ". " + Conversions.byGdcm(file.path(), file.syntax()));
     }
 
     private Raster raster(int height, int width, int samples) {

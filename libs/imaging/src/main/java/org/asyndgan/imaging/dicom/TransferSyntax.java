@@ -64,7 +64,9 @@ public enum TransferSyntax {
                             + ". Export it again without compression";
         }
         return "it is compressed as " + known.get().title + " (transfer syntax " + uid + "). "
-                + (known.get().reading == Reading.PYDICOM ? Conversions.byPydicom(file) : Conversions.byGdcm(file));
+                + (known.get().reading == Reading.PYDICOM
+                        ? Conversions.byPydicom(file, known.get())
+                        : Conversions.byGdcm(file, known.get()));
     }
 
     /** How pixel data is decoded: by a built-in decoder, or by an external tool that is recommended to the user. */

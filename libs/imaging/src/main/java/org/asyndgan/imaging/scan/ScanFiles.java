@@ -26,7 +26,7 @@ import org.asyndgan.imaging.volume.VolumeFiles;
  * @param name the base name, without nnU-Net's channel suffix
  * @param files one or more files or DICOM folders by channel number; a file with several channels has the first number
  * @param channelNames names by channel number, from {@code dataset.json}; empty if there are none
- * @param isVolume false for a picture, such as a PNG or a DICOM radiograph
+ * @param isVolume false for a picture, such as a PNG or a DICOM radiograph or ultrasound frame
  */
 public record ScanFiles(
         String name, SortedMap<Integer, Path> files, Map<Integer, String> channelNames, boolean isVolume) {

@@ -18,13 +18,14 @@ record Rescaling(
     /** Padding is ignored for labels, which may have inherited it from their image. */
     static Rescaling of(DicomFile file, FunctionalGroups groups, int frame, Use use) {
         DataSet holder = groups.holder(frame, Tag.VALUE_TRANSFORMATION, Tag.SLOPE);
-        Optional<DataSet> uptake =
-                DicomContent.modality(file).equals("PT") ? Suv.mapping(groups, frame) : Optional.empty();
+        boolean isPet = DicomContent.modality(file).equals("PT");
+        Optional<DataSet> uptake = isPet ? Suv.mapping(groups, frame) : Optional.empty();
         double slope = uptake.map(mapping -> binary(mapping, Tag.REAL_VALUE_SLOPE))
                 .orElseGet(() -> holder.decimal(Tag.SLOPE).orElse(1.0));
         double intercept = uptake.map(mapping -> binary(mapping, Tag.REAL_VALUE_INTERCEPT))
                 .orElseGet(() -> holder.decimal(Tag.INTERCEPT).orElse(0.0));
-        if (slope == 0 || !Double.isFinite(slope) || !Double.isFinite(intercept)) {
+        // PET scanners scale each slice by its maximum, which may be 0.
+        if ((slope == 0 && !isPet) || !Double.isFinite(slope) || !Double.isFinite(intercept)) {
             throw file.refused("it has an invalid rescale slope or intercept: " + slope + " and " + intercept);
         }
         boolean isSigned = file.number(Tag.IS_SIGNED, 0) == 1;

@@ -183,17 +183,23 @@ final class Suv {
                 .orElseThrow(() -> missing("SeriesTime", Tag.SERIES_TIME));
     }
 
-    /** FrameReferenceTime leads from the start to the moment of the frame's mean activity, which is ln(λT / (1 − e^(−λT))) / λ after its own start. */
+    /** FrameReferenceTime leads from the start of the scan to a moment in the frame: to its own start with GE, and otherwise to its mean activity. */
     private Optional<ClockTime> startByFrame(double halfLife) {
-        Optional<Double> referenceMillis = positive(holder(Tag.FRAME_REFERENCE_TIME), Tag.FRAME_REFERENCE_TIME);
-        Optional<Double> durationMillis = positive(holder(Tag.FRAME_DURATION), Tag.FRAME_DURATION);
-        if (referenceMillis.isEmpty() || durationMillis.isEmpty()) {
-            return Optional.empty();
-        }
+        Optional<Double> referenceMillis = holder(Tag.FRAME_REFERENCE_TIME).decimal(Tag.FRAME_REFERENCE_TIME);
+        boolean isGe = text(Tag.MANUFACTURER).orElse("").matches("(?i)GE(MS)?\\b.*");
+        return referenceMillis
+                .filter(millis -> millis > 0 || (isGe && millis == 0))
+                .flatMap(millis -> acquisition()
+                        .map(start -> start.plus((isGe ? 0 : secondsToMeanActivity(halfLife)) - millis / 1000)));
+    }
+
+    /** ln(λT / (1 − e^(−λT))) / λ, for the decay rate λ and the frame's duration T. */
+    private double secondsToMeanActivity(double halfLife) {
+        double millis = positive(holder(Tag.FRAME_DURATION), Tag.FRAME_DURATION)
+                .orElseThrow(() -> missing("ActualFrameDuration", Tag.FRAME_DURATION));
         double rate = Math.log(2) / halfLife;
-        double decay = rate * durationMillis.get() / 1000;
-        double meanSeconds = Math.log(decay / -Math.expm1(-decay)) / rate;
-        return acquisition().map(start -> start.plus(meanSeconds - referenceMillis.get() / 1000));
+        double decay = rate * millis / 1000;
+        return Math.log(decay / -Math.expm1(-decay)) / rate;
     }
 
     /**

@@ -131,6 +131,19 @@ class DicomFramesTest {
                 .hasMessageContainingAll("8000 x 8000 x 1 pixels", "do not fit", "ADG-206");
     }
 
+    @Test
+    void refusesFramesThatTheHeaderDoesNotCount() {
+        assertThatThrownBy(() -> frames(row(2, 1).pixelBytes("OB", 1, 2, 3, 4)))
+                .hasMessageContainingAll("4 bytes hold more", "ADG-206");
+    }
+
+    @Test
+    void readsFullColoursThatAreStillDeclaredAsSubsampled() throws IOException {
+        assertThat(frames(ultrasound("YBR_FULL_422", 3, 2).pixelBytes("OB", 1, 2, 3, 4, 5, 6))
+                        .stored(0))
+                .containsExactly(1, 2, 3, 4, 5, 6);
+    }
+
     private static DicomWriter row(int width, int frames) {
         return ultrasound("MONOCHROME2", 1, width).text(FRAMES, "IS", Integer.toString(frames));
     }

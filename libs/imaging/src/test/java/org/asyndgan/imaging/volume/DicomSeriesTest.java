@@ -451,7 +451,8 @@ class DicomSeriesTest {
                     "DICOM file " + file + " cannot be used: " + why + " (transfer syntax " + syntax
                             + "). Keep a copy of your data, and decompress the folder in place with `find -L '"
                             + file.getParent()
-                            + "' -type f -exec gdcmconv --raw {} {} \\;` (needs GDCM, the package libgdcm-tools). A folder further up converts all cases at once. (ADG-206)");
+                            + "' -type f -exec grep -qF " + syntax
+                            + " {} \\; -exec gdcmconv --raw {} {} \\;` (needs GDCM, the package libgdcm-tools). A folder further up converts all cases at once. (ADG-206)");
         }
 
         @Test

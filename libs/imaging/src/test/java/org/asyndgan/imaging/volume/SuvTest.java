@@ -84,6 +84,12 @@ class SuvTest {
                                         tracer().text(HALF_LIFE, "DS", "259200")
                                                 .text(INJECTION_DATE_TIME, "DT", "20240228100000"))),
                 Named.of("a later bed position", file -> file.text(ACQUISITION_TIME, "TM", "101500")),
+                Named.of(
+                        "processed later by GE, without private elements",
+                        file -> processed(file, "101500")
+                                .text(0x00080070, "LO", "GE MEDICAL SYSTEMS")
+                                .text(0x00181242, "IS", "300000")
+                                .text(0x00541300, "DS", "900000")),
                 Named.of("processed later", file -> processed(file, "100000")),
                 Named.of(
                         "processed later by GE",
@@ -122,6 +128,14 @@ class SuvTest {
 
         assertThat(values(read(), 0)).containsExactly(new float[] {0, 1, 2}, within(1e-4f));
         assertThat(values(read(), 1)).containsExactly(new float[] {0, 5, 10}, within(1e-4f));
+    }
+
+    @Test
+    void anEmptySliceMayHaveASlopeOfZero() throws IOException {
+        pet(1, 0, 0).rescale(0, 0).write(folder.resolve("1"));
+        pet(2, 0, 1250).write(folder.resolve("2"));
+
+        assertThat(values(read(), 0)).containsExactly(0, 0);
     }
 
     @Test
@@ -167,6 +181,9 @@ class SuvTest {
                         file -> file.sequence(TRACERS, tracer().text(HALF_LIFE, "DS", "259200"))),
                 Named.of("SeriesTime (0008,0031)", file -> file.without(SERIES_TIME)),
                 Named.of("Units (0054,1001) is missing", file -> file.without(UNITS)),
+                Named.of(
+                        "ActualFrameDuration (0018,1242)",
+                        file -> processed(file, "101500").text(0x00541300, "DS", "900000")),
                 Named.of("are PROPCNTS", file -> file.text(UNITS, "CS", "PROPCNTS")),
                 Named.of("is LBM", file -> file.text(UNITS, "CS", "GML").text(0x00541006, "CS", "LBM")),
                 Named.of("(7053,1000)", SuvTest::counts),
