@@ -65,7 +65,7 @@ public final class DicomFile extends DataSet {
 
     private static boolean hasPreamble(ByteBuffer start) {
         return start.limit() >= PREAMBLE + 4
-                && new String(start.array(), PREAMBLE, 4, StandardCharsets.US_ASCII).equals("DICM");
+                && start.slice(PREAMBLE, 4).equals(StandardCharsets.US_ASCII.encode("DICM"));
     }
 
     private static boolean beginsWithAnElement(ByteBuffer start) {
@@ -194,7 +194,8 @@ public final class DicomFile extends DataSet {
     }
 
     private static InputStream inflating(ByteBuffer bytes, Inflater inflater) {
-        return new InflaterInputStream(new ByteArrayInputStream(bytes.array()), inflater);
+        return new InflaterInputStream(
+                new ByteArrayInputStream(bytes.array(), bytes.arrayOffset(), bytes.limit()), inflater);
     }
 
     public TransferSyntax syntax() {
