@@ -129,6 +129,8 @@ class DicomFuzzTest {
         var random = new SplittableRandom(seed.name().hashCode());
         int refused = 0;
         for (int i = 0; i < MUTANTS; i++) {
+            // Overwriting a file would wait for the disk.
+            Files.delete(file);
             Files.write(file, mutated(valid, random));
             long before = THREADS.getCurrentThreadAllocatedBytes();
             try {
@@ -175,7 +177,7 @@ class DicomFuzzTest {
 
     /** Changes the next number and nothing else, so that the mutant gets past the parser. */
     private static void replaceNumber(ByteBuffer bytes, int from, String number) {
-        Matcher type = Pattern.compile("DS|IS|US").matcher(new String(bytes.array(), StandardCharsets.ISO_8859_1));
+        Matcher type = Pattern.compile("DS|IS|US").matcher(StandardCharsets.ISO_8859_1.decode(bytes.duplicate()));
         if (type.find(from) && type.end() + 2 <= bytes.limit()) {
             byte[] text = number.getBytes(StandardCharsets.US_ASCII);
             int room = Math.min(bytes.getChar(type.end()), bytes.limit() - type.end() - 2);
