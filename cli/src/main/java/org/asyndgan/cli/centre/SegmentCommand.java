@@ -2,6 +2,7 @@ package org.asyndgan.cli.centre;
 
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -137,7 +138,7 @@ public final class SegmentCommand implements Callable<Integer> {
         Path network = RunFolder.findModel(weights);
         try (Screen screen = Screen.open()) {
             Optional<DicomMasks> objects = Optional.ofNullable(dicom)
-                    .map(kind -> new DicomMasks(kind, Versions.all().get("asyndgan"), Clock.systemDefaultZone()));
+                    .map(kind -> new DicomMasks(kind, Versions.all().get("asyndgan"), Clock.system(ZoneId.systemDefault())));
             var prediction = new Prediction(predict, network, out, overwrite, skipExisting, scale, objects);
             var outcome = prediction.run(
                     file -> announce(network, file, screen),

@@ -20,7 +20,7 @@ import org.asyndgan.unet.region.TrainedRegion;
 import org.asyndgan.unet.region.TrainedRegion.Span;
 
 /** Finds how a scan differs from a network's training data, and what keeps its mask from fitting it in other tools. */
-record ScanWarnings(RunSettings run, Optional<BrightnessRange> brightness, Optional<TrainedRegion> region) {
+record ScanWarnings(RunSettings run, Optional<BrightnessRange> brightness, Optional<TrainedRegion> region, boolean writesDicom) {
 
     private static final double MAX_COARSENING = 2;
     private static final double MAX_THICKENING = 3;
@@ -54,6 +54,7 @@ record ScanWarnings(RunSettings run, Optional<BrightnessRange> brightness, Optio
             warnings.add("The mask fits the picture after its EXIF rotation, which some tools ignore.");
         }
         scan.volume()
+                .filter(_ -> !writesDicom)
                 .flatMap(Slices::overlayProblem)
                 .ifPresent(why -> warnings.add("Other tools may not lay the mask over the scan: " + why + "."));
         return warnings;

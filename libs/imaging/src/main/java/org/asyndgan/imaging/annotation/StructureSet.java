@@ -72,7 +72,7 @@ final class StructureSet implements DicomLabel {
     public BitSet voxels(String name, VoxelGrid grid) {
         var united = new BitSet();
         for (List<DataSet> roi : structures.get(name)) {
-            var voxels = new BitSet();
+            var voxels = new BitSet(grid.size(0) * grid.size(1) * grid.size(2));
             roi.forEach(contour -> flip(name, points(contour), grid, voxels));
             united.or(voxels);
         }
@@ -116,6 +116,8 @@ final class StructureSet implements DicomLabel {
             int start = corner + row * grid.step(down);
             if (step == 1) {
                 voxels.flip(start + from, start + to);
+            } else if (step == -1) {
+                voxels.flip(start - to + 1, start - from + 1);
             } else {
                 IntStream.range(from, to).forEach(column -> voxels.flip(start + column * step));
             }
@@ -124,7 +126,12 @@ final class StructureSet implements DicomLabel {
 
     private static boolean isInOneSlice(double[] indices) {
         double slice = Math.rint(indices[0]);
-        return Arrays.stream(indices).allMatch(index -> Math.abs(index - slice) <= MAX_OFFSET);
+        for (double index : indices) {
+            if (Math.abs(index - slice) > MAX_OFFSET) {
+                return false;
+            }
+        }
+        return true;
     }
 
     private CodedException misfit(String name, String problem) {

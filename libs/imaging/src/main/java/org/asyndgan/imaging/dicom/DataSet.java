@@ -6,7 +6,8 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
+import java.util.stream.DoubleStream;
+import tools.jackson.core.io.NumberInput;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -88,11 +89,19 @@ public sealed class DataSet permits DicomFile {
 
     /** All values of a decimal (DS) or integer (IS) string; none if it is missing. */
     public double[] numbers(Tag tag) {
+        char[] text = text(tag).orElse("").toCharArray();
+        DoubleStream.Builder numbers = DoubleStream.builder();
         try {
-            return text(tag).stream()
-                    .flatMap(text -> Arrays.stream(text.split("\\\\")))
-                    .mapToDouble(Double::parseDouble)
-                    .toArray();
+            int from = 0;
+            while (from < text.length) {
+                int to = from;
+                while (to < text.length && text[to] != '\\') {
+                    to++;
+                }
+                numbers.add(NumberInput.parseDouble(text, from, to - from, /* useFastParser= */ true));
+                from = to + 1;
+            }
+            return numbers.build().toArray();
         } catch (NumberFormatException _) {
             throw refused("its element " + tag + " is not numeric");
         }
@@ -138,7 +147,7 @@ public sealed class DataSet permits DicomFile {
         } catch (BufferUnderflowException e) {
             throw refused("its sequence " + sequence + " is truncated or damaged", e);
         }
-        return items;
+        return List.copyOf(items);
     }
 
     /** The first item of a sequence. */

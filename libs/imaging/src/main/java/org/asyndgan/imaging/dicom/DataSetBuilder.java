@@ -56,11 +56,16 @@ public final class DataSetBuilder {
     /** Sets unsigned binary numbers (US or UL). */
     public DataSetBuilder unsigned(Tag tag, int... numbers) {
         boolean isLong = tag.type().equals("UL");
-        ByteBuffer bytes = buffer(numbers.length * (isLong ? Integer.BYTES : Short.BYTES));
+        byte[] value = new byte[numbers.length * (isLong ? Integer.BYTES : Short.BYTES)];
+ByteBuffer bytes = buffer(value);
         for (int number : numbers) {
-            bytes = isLong ? bytes.putInt(number) : bytes.putShort((short) number);
+            if (isLong) {
+                bytes.putInt(number);
+            } else {
+                bytes.putShort((short) number);
+            }
         }
-        return bytes(tag, bytes.array());
+        return bytes(tag, value);
     }
 
     /** Sets an element whose value is a tag (AT). */
@@ -129,18 +134,23 @@ public final class DataSetBuilder {
 
     private static byte[] head(int code, String type, int length) {
         boolean isLong = ElementReader.LONG_TYPES.contains(type);
-        ByteBuffer head = buffer(isLong ? 12 : 8)
+        byte[] bytes = new byte[isLong ? 12 : 8];
+ByteBuffer head = buffer(bytes)
                 .putShort((short) (code >>> Short.SIZE))
                 .putShort((short) code)
                 .put(type.getBytes(StandardCharsets.US_ASCII));
         if (type.isEmpty()) {
-            return head.putInt(length).array();
+            head.putInt(length);
+        } else if (isLong) {
+            head.putShort((short) 0).putInt(length);
+        } else {
+            head.putShort((short) length);
         }
-        return (isLong ? head.putShort((short) 0).putInt(length) : head.putShort((short) length)).array();
+        return bytes;
     }
 
-    private static ByteBuffer buffer(int length) {
-        return ByteBuffer.allocate(length).order(ByteOrder.LITTLE_ENDIAN);
+    private static ByteBuffer buffer(byte[] bytes) {
+        return ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
     }
 
     @FunctionalInterface

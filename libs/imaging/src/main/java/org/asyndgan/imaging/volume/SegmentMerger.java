@@ -1,5 +1,8 @@
 package org.asyndgan.imaging.volume;
 
+import java.util.HashSet;
+import java.util.Arrays;
+import java.util.stream.IntStream;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
@@ -11,15 +14,22 @@ import org.asyndgan.imaging.image.RawImage;
 /** Merges the named structures of one case into one label, in which a pixel has one class. Not thread-safe. */
 public final class SegmentMerger {
 
+    private static final Comparator<Part> PRECEDENCE = Comparator.comparingInt(Part::rank).thenComparingInt(Part::size);
+
     private final int height;
     private final int width;
-    private final Comparator<Part> precedence;
+    private final List<Integer> order;
 
     /** For each pixel, the number of the part that owns it, from 1. */
     private final char[] owners;
 
     private final List<Part> parts = new ArrayList<>();
-    private final Set<String> overlaps = new TreeSet<>();
+
+    /** The number of pixels of each label value. */
+    private final int[] areas = new int[Character.MAX_VALUE + 1];
+
+    /** The names of the winner and the loser. */
+    private final Set<List<String>> overlaps = new HashSet<>();
 
     /**
      * @param order label values; where two classes overlap, the earlier one wins. Between two that are not listed, the
@@ -29,9 +39,7 @@ public final class SegmentMerger {
         this.height = height;
         this.width = width;
         this.owners = new char[height * width];
-        this.precedence = Comparator.comparingInt(
-                        (Part part) -> order.contains(part.value()) ? order.indexOf(part.value()) : order.size())
-                .thenComparingInt(Part::size);
+        this.order = List.copyOf(order);
     }
 
     /** Adds a structure with a label value from 1 to 65535, and its pixels in row-major order. */
@@ -39,57 +47,61 @@ public final class SegmentMerger {
         if (pixels.isEmpty()) {
             return;
         }
-        var part = new Part(name, value, pixels.cardinality());
-        boolean[] isBeaten = new boolean[parts.size() + 1];
-        boolean[] isMet = new boolean[parts.size() + 1];
-        isBeaten[0] = true;
-        for (int n = 1; n <= parts.size(); n++) {
-            isBeaten[n] = precedence.compare(part, parts.get(n - 1)) < 0;
-        }
-        char number = (char) isMet.length;
-        for (int from = pixels.nextSetBit(0); from >= 0; ) {
-            int to = pixels.nextClearBit(from);
-            for (int p = from; p < to; p++) {
-                isMet[owners[p]] = true;
-                owners[p] = isBeaten[owners[p]] ? number : owners[p];
-            }
-            from = pixels.nextSetBit(to);
-        }
-        for (int n = 1; n <= parts.size(); n++) {
-            Part other = parts.get(n - 1);
-            if (isMet[n] && other.value() != value) {
-                overlaps.add(isBeaten[n] ? name + " over " + other.name() : other.name() + " over " + name);
-            }
-        }
+        var part = new Part(name, value, order.contains(value) ? order.indexOf(value) : order.size(), pixels.cardinality());
         parts.add(part);
+        int from = pixels.nextSetBit(0);
+        while (from >= 0) {
+            int end = pixels.nextClearBit(from);
+            while (from < end) {
+                int to = from + 1;
+                while (to < end && owners[to] == owners[from]) {
+                    to++;
+                }
+                claim(part, from, to);
+                from = to;
+            }
+            from = pixels.nextSetBit(end);
+        }
+    }
+
+    /** Decides on a run of pixels that have one owner, or none. */
+    private void claim(Part part, int from, int to) {
+        if (owners[from] != 0) {
+            Part owner = parts.get(owners[from] - 1);
+            boolean wins = PRECEDENCE.compare(part, owner) < 0;
+            if (owner.value() != part.value()) {
+                overlaps.add(wins ? List.of(part.name(), owner.name()) : List.of(owner.name(), part.name()));
+            }
+            if (!wins) {
+                return;
+            }
+            areas[owner.value()] -= to - from;
+        }
+        areas[part.value()] += to - from;
+        Arrays.fill(owners, from, to, (char) parts.size());
     }
 
     /** The result for the structures that were added. */
     public Merged merged() {
-        int[] values = new int[parts.size() + 1];
-        for (int n = 1; n < values.length; n++) {
-            values[n] = parts.get(n - 1).value();
-        }
-        boolean[] isKept = new boolean[values.length];
-        for (char owner : owners) {
-            isKept[owner] = true;
-        }
-        var kept = new BitSet();
-        for (int n = 0; n < values.length; n++) {
-            kept.set(values[n], isKept[n] || kept.get(values[n]));
-        }
-        var label = new RawImage(1, height, width, kept.length() > 256 ? 16 : 8, (_, y, row) -> {
-            for (int x = 0; x < width; x++) {
-                row[x] = values[owners[y * width + x]];
+        int[] values = IntStream.concat(IntStream.of(0), parts.stream().mapToInt(Part::value))
+                .toArray();
+        int bits = Arrays.stream(values).anyMatch(value -> value > 255 && areas[value] > 0) ? 16 : 8;
+        var label = new RawImage(1, height, width, bits, (_, y, row) -> {
+            int first = y * row.length;
+            for (int x = 0; x < row.length; x++) {
+                row[x] = values[owners[first + x]];
             }
         });
         List<String> hidden = parts.stream()
-                .filter(part -> !kept.get(part.value()))
+                .filter(part -> areas[part.value()] == 0)
                 .map(Part::name)
                 .distinct()
                 .sorted()
                 .toList();
-        return new Merged(label, hidden, List.copyOf(overlaps));
+        return new Merged(
+                label,
+                hidden,
+                overlaps.stream().map(pair -> String.join(" over ", pair)).sorted().toList());
     }
 
     /**
@@ -101,5 +113,5 @@ public final class SegmentMerger {
      */
     public record Merged(RawImage label, List<String> hidden, List<String> overlaps) {}
 
-    private record Part(String name, int value, int size) {}
+    private record Part(String name, int value, int rank, int size) {}
 }

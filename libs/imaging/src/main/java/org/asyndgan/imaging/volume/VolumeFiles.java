@@ -177,9 +177,11 @@ public final class VolumeFiles {
     /** Summarises the absolute values in all layers or segments of a label; fails with ADG-206 or ADG-636. */
     public static IntSummaryStatistics labelValues(Path label) {
         if (isDicomLabel(label)) {
-            // Such a label has no values, so each structure that is not empty counts as a 1.
-            return segmentVolumes(label, segmentNames(label)).values().stream()
-                    .mapToInt(volume -> volume > 0 ? 1 : 0)
+            // Such a label has no values, so it counts as one voxel of 1 unless it is empty.
+            return segmentNames(label).stream()
+                    .filter(name -> segmentVolumes(label, List.of(name)).get(name) > 0)
+                    .limit(1)
+                    .mapToInt(_ -> 1)
                     .summaryStatistics();
         }
         List<Path> files = isSegmentFolder(label)

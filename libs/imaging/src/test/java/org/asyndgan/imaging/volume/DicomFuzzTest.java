@@ -21,6 +21,10 @@ import static org.asyndgan.imaging.volume.DicomExamples.ultrasound;
 import static org.asyndgan.imaging.volume.DicomExamples.withTable;
 import static org.asyndgan.imaging.volume.DicomWriter.item;
 
+import org.asyndgan.imaging.dicom.TransferSyntax;
+import java.util.Optional;
+import org.asyndgan.imaging.dicom.DataSetBuilder;
+import org.asyndgan.imaging.annotation.DrawnScan;
 import com.sun.management.ThreadMXBean;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -69,7 +73,12 @@ class DicomFuzzTest {
     /** To test another kind of file, add it here with what reads it. */
     static Stream<Seed> seeds() {
         byte[] bytes = {1, 2, 3};
+        DrawnScan scan = DrawnScan.of(1, 5, 4, 2);
+        var frame = new DrawnScan.Frame(1, 2, (x, _) -> x % 2);
         return Stream.of(
+                label("RTSTRUCT", scan, scan.structureSet(Map.of("a", List.of(scan.box(0, 1, 1, 3, 2), scan.box(2, 0, 0, 1, 1))))),
+                label("binary SEG", scan, scan.segmentation("BINARY", List.of("a", "b"), frame, frame)),
+                label("label map", scan, scan.segmentation("LABELMAP", List.of("a"), frame)),
                 image(
                         "classic",
                         slice().rescale(2, -1000).whole(0x00280120, 3).nested(0x00081115, slice(), ROWS, true)),
@@ -115,6 +124,22 @@ class DicomFuzzTest {
                 name,
                 writer::write,
                 file -> Scan.read(new ScanFiles("case", new TreeMap<>(Map.of(0, file)), Map.of()), Plane.NONE));
+    }
+
+    private static Seed label(String name, DrawnScan scan, DataSetBuilder object) {
+        return new Seed(
+                name,
+                file -> {
+                    scan.write(file.resolveSibling("scan"));
+                    object.write(file, TransferSyntax.EXPLICIT, StandardCharsets.ISO_8859_1);
+                },
+                file -> {
+                    Map<String, Integer> values = new TreeMap<>();
+                    VolumeFiles.segmentNames(file).forEach(structure -> values.put(structure, 1));
+                    VolumeFiles.labelValues(file);
+                    VolumeFiles.digest(file);
+                    Slices.read(List.of(file.resolveSibling("scan")), Optional.empty()).labels(file, values);
+                });
     }
 
     /** The timeout only ends a loop that would never end. */

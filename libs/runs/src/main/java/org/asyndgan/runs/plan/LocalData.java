@@ -58,7 +58,6 @@ public final class LocalData {
     /**
      * Opens the run's data set, freezing the user's data on the first start.
      *
-     * @param plane the plane in which volumes are sliced; {@link Plane#NONE} for that of their acquisition
      * @throws org.asyndgan.imaging.problem.DatasetException if a folder or file is invalid
      * @throws CodedException ADG-624 if it cannot be saved, ADG-711 if a file has changed, ADG-208 if there are no
      *     training or test images
