@@ -93,8 +93,8 @@ record ScanWarnings(RunSettings run, Optional<BrightnessRange> brightness, Optio
                     + names(found.cut()) + ". Check that end.");
         }
         if (found.isLarger() && !found.outside().isEmpty()) {
-            warnings.add("These classes were also found outside the region of the training, and were kept: "
-                    + names(found.outside()) + ". Check them there, because they may be false or have gaps.");
+            warnings.add("These classes also lie outside the region of the training: " + names(found.outside())
+                    + ". Check them there, because they may be false or incomplete.");
         }
         return warnings;
     }

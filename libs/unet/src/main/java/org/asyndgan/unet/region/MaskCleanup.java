@@ -93,7 +93,7 @@ public final class MaskCleanup {
                 cleanup.limit(organ, kept);
             }
         }
-        return cleanup.apply(isLarger);
+        return cleanup.apply(region, isLarger);
     }
 
     private static boolean exceeds(Pieces pieces, List<Span> spans, int axis) {
@@ -151,8 +151,11 @@ public final class MaskCleanup {
         boolean continuesIt = (organ.passesFirstSlice() && piece.to(0) <= Math.min(member.from(0), main.from(0)))
                 || (organ.passesLastSlice() && piece.from(0) >= Math.max(member.to(0), main.to(0)));
         double gap = piece.gapTo(member);
+        // A tube goes on within 45 degrees of the axis across the slices, give or take its own width.
+        boolean isAhead = Math.hypot(piece.gapTo(member, 1), piece.gapTo(member, 2))
+                <= piece.gapTo(member, 0) + Math.sqrt(organ.volume() / organ.length());
         return continuesIt
-                ? gap <= MAX_FOLLOWED_GAP * place.getFirst().length()
+                ? isAhead && gap <= MAX_FOLLOWED_GAP * place.getFirst().length()
                 : gap <= MAX_GAP * organ.length() && piece.volume() >= MIN_PART * main.volume();
     }
 
@@ -163,10 +166,15 @@ public final class MaskCleanup {
                         && (piece.from(axis) < place.get(axis).max() || (axis == 0 && organ.passesLastSlice())));
     }
 
-    private RegionMask apply(boolean isLarger) {
+    private RegionMask apply(TrainedRegion region, boolean isLarger) {
         byte[] cleaned = mask.toArray();
         var cut = new BitSet();
         var outside = new BitSet();
+        // A tube goes on even where the network has lost it.
+        region.organs().stream()
+                .filter(organ -> (organ.passesFirstSlice() && place.getFirst().min() > 0)
+                        || (organ.passesLastSlice() && place.getFirst().max() < pieces.length(0)))
+                .forEach(organ -> outside.set(organ.index()));
         for (int p = 0; p < cleaned.length; p++) {
             int k = mask.at(p);
             if (k == 0 || strays.get(pieces.numberAt(p))) {

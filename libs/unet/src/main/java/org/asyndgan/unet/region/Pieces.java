@@ -117,10 +117,13 @@ final class Pieces {
         double gapTo(Piece other) {
             double squares = 0;
             for (int axis = 0; axis < AXES; axis++) {
-                double gap = Math.max(0, Math.max(from(axis) - other.to(axis), other.from(axis) - to(axis)));
-                squares += gap * gap;
+                squares += Math.pow(gapTo(other, axis), 2);
             }
             return Math.sqrt(squares);
+        }
+
+        double gapTo(Piece other, int axis) {
+            return Math.max(0, Math.max(from(axis) - other.to(axis), other.from(axis) - to(axis)));
         }
     }
 }

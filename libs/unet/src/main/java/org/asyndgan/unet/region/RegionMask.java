@@ -27,7 +27,7 @@ public sealed interface RegionMask {
      * @param isLarger whether the scan is larger than the training volumes
      * @param displaced the organs that have lost their largest piece, although it was large enough
      * @param cut the organs that ran on beyond the region, and now end with it
-     * @param outside the classes that still have voxels outside the region
+     * @param outside the classes that still have voxels outside the region, and the tubes that leave it within the scan
      */
     record Found(
             LabelMap mask,

@@ -127,7 +127,7 @@ class MaskCleanupTest {
         Drawing longer = whole(NECK.with(new Cuboid(3, -6, 21, 14, 3, 3), new Cuboid(3, -10, 23, 14, 1, 2)));
 
         var found =
-                (RegionMask.Found) longer.with(new Cuboid(3, 22, 5, 60, 2, 2)).cleaned(REGION);
+                (RegionMask.Found) longer.with(new Cuboid(3, 28, 30, 46, 1, 1)).cleaned(REGION);
 
         assertThat(found.mask()).isEqualTo(longer.stacked());
         assertThat(found.outside()).containsExactly(3);
@@ -140,7 +140,7 @@ class MaskCleanupTest {
         var found = (RegionMask.Found) lesions.cleaned(REGION);
 
         assertThat(found.mask()).isEqualTo(lesions.stacked());
-        assertThat(found.outside()).containsExactly(4);
+        assertThat(found.outside()).containsExactly(3, 4);
     }
 
     @Test
