@@ -1,5 +1,6 @@
 package org.asyndgan.imaging.layout;
 
+import org.asyndgan.base.PrivateNames;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -51,11 +52,20 @@ final class DicomExport {
     DicomExport(Path root, SkippedFiles.Count skipped) {
         this.root = root;
         this.skipped = skipped;
-        Parallel.forEach("DICOM folders listed", foldersIn(root, MAX_DEPTH).toList(), Content::of, (_, content) -> {
+        List<Path> folders = foldersIn(root, MAX_DEPTH).toList();
+        folders.forEach(folder -> hideInLogs(root.relativize(folder).toString()));
+        Parallel.forEach("DICOM folders listed", folders, Content::of, (_, content) -> {
             scans.addAll(content.scans());
             labels.addAll(content.labels());
             content.others().forEach(skipped::addExported);
         });
+    }
+
+    /** Archives name folders after patients, so the whole path of an entry below the site's folder is private. */
+    static void hideInLogs(String path) {
+        if (!path.matches("(images|labels)(Tr|Ts)?")) {
+            PrivateNames.add(path);
+        }
     }
 
     /** Whether the folder has no other layout, and holds an RTSTRUCT or a SEG at any depth. */

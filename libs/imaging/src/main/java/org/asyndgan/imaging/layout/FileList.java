@@ -168,6 +168,9 @@ public final class FileList {
     public SiteFolder open(Path links) throws IOException {
         List<CaseFiles> cases = new ArrayList<>();
         for (Case one : content.cases()) {
+            Stream.concat(Stream.of(one.label()), one.images().values().stream())
+                    .map(entry -> entry.split("/", 2)[0])
+                    .forEach(DicomExport::hideInLogs);
             SortedMap<Integer, Path> images = new TreeMap<>();
             for (Map.Entry<Integer, String> image : one.images().entrySet()) {
                 images.put(image.getKey(), withoutAdditions(image.getValue(), one, links));

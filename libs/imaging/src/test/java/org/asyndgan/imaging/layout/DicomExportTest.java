@@ -3,6 +3,8 @@ package org.asyndgan.imaging.layout;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.Arrays;
+import org.asyndgan.base.PrivateNames;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -75,6 +77,20 @@ class DicomExportTest {
 
         Files.delete(folder.resolve("flat/CT2-1"));
         assertThat(list.changes()).containsExactly("CT2-1 is missing");
+    }
+
+    @Test
+    void logsHideTheFoldersOfPatientsEvenIfOneOfTheirFilesIsDamaged() throws IOException {
+        scan(1).write(folder.resolve("Roe^Rita/study/ct"));
+        contours(1, "Roe^Rita/study/rs/1");
+        Path slice = folder.resolve("Roe^Rita/study/ct/CT1-0");
+        Files.write(slice, Arrays.copyOf(Files.readAllBytes(slice), 300));
+
+        assertThatThrownBy(() -> SiteFolder.open(folder))
+                .hasMessageContaining("Roe^Rita")
+                .extracting(e -> PrivateNames.hiddenIn(e.getMessage()))
+                .asString()
+                .doesNotContain("Rita");
     }
 
     @Test
