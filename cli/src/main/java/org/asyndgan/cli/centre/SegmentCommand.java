@@ -138,7 +138,8 @@ public final class SegmentCommand implements Callable<Integer> {
         Path network = RunFolder.findModel(weights);
         try (Screen screen = Screen.open()) {
             Optional<DicomMasks> objects = Optional.ofNullable(dicom)
-                    .map(kind -> new DicomMasks(kind, Versions.all().get("asyndgan"), Clock.system(ZoneId.systemDefault())));
+                    .map(kind ->
+                            new DicomMasks(kind, Versions.all().get("asyndgan"), Clock.system(ZoneId.systemDefault())));
             var prediction = new Prediction(predict, network, out, overwrite, skipExisting, scale, objects);
             var outcome = prediction.run(
                     file -> announce(network, file, screen),

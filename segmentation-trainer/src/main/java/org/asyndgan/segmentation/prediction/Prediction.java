@@ -109,8 +109,11 @@ public record Prediction(
                         + ", those remain.");
             }
             var cleanup = new ScanCleanup(run, TrainedRegion.in(file));
-            var differences =
-                    new ScanWarnings(run, file.find(BrightnessRange.METADATA, BrightnessRange.class), cleanup.region(), dicom.isPresent());
+            var differences = new ScanWarnings(
+                    run,
+                    file.find(BrightnessRange.METADATA, BrightnessRange.class),
+                    cleanup.region(),
+                    dicom.isPresent());
             Map<String, List<String>> casesByWarning = new LinkedHashMap<>();
             int masks = 0;
             try (var staging = new StagingFolder(out)) {

@@ -20,7 +20,8 @@ import org.asyndgan.unet.region.TrainedRegion;
 import org.asyndgan.unet.region.TrainedRegion.Span;
 
 /** Finds how a scan differs from a network's training data, and what keeps its mask from fitting it in other tools. */
-record ScanWarnings(RunSettings run, Optional<BrightnessRange> brightness, Optional<TrainedRegion> region, boolean writesDicom) {
+record ScanWarnings(
+        RunSettings run, Optional<BrightnessRange> brightness, Optional<TrainedRegion> region, boolean writesDicom) {
 
     private static final double MAX_COARSENING = 2;
     private static final double MAX_THICKENING = 3;

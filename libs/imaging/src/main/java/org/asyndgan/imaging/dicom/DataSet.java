@@ -6,15 +6,15 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.stream.DoubleStream;
-import tools.jackson.core.io.NumberInput;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.DoubleStream;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.imaging.dicom.ElementReader.Value;
+import tools.jackson.core.io.NumberInput;
 
 /**
  * The elements of a DICOM file, or of an item in one of its sequences. Values are decoded when they are asked for, and

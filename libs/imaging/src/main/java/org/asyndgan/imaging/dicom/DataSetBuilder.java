@@ -57,7 +57,7 @@ public final class DataSetBuilder {
     public DataSetBuilder unsigned(Tag tag, int... numbers) {
         boolean isLong = tag.type().equals("UL");
         byte[] value = new byte[numbers.length * (isLong ? Integer.BYTES : Short.BYTES)];
-ByteBuffer bytes = buffer(value);
+        ByteBuffer bytes = buffer(value);
         for (int number : numbers) {
             if (isLong) {
                 bytes.putInt(number);
@@ -135,7 +135,7 @@ ByteBuffer bytes = buffer(value);
     private static byte[] head(int code, String type, int length) {
         boolean isLong = ElementReader.LONG_TYPES.contains(type);
         byte[] bytes = new byte[isLong ? 12 : 8];
-ByteBuffer head = buffer(bytes)
+        ByteBuffer head = buffer(bytes)
                 .putShort((short) (code >>> Short.SIZE))
                 .putShort((short) code)
                 .put(type.getBytes(StandardCharsets.US_ASCII));

@@ -1,6 +1,5 @@
 package org.asyndgan.imaging.layout;
 
-import org.asyndgan.base.PrivateNames;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -16,6 +15,7 @@ import java.util.stream.Stream;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.Parallel;
+import org.asyndgan.base.PrivateNames;
 import org.asyndgan.imaging.access.Listing;
 import org.asyndgan.imaging.annotation.DicomLabels;
 import org.asyndgan.imaging.annotation.DicomLabels.Summary;

@@ -1,20 +1,20 @@
 package org.asyndgan.imaging.volume;
 
-import java.util.HashSet;
-import java.util.Arrays;
-import java.util.stream.IntStream;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.stream.IntStream;
 import org.asyndgan.imaging.image.RawImage;
 
 /** Merges the named structures of one case into one label, in which a pixel has one class. Not thread-safe. */
 public final class SegmentMerger {
 
-    private static final Comparator<Part> PRECEDENCE = Comparator.comparingInt(Part::rank).thenComparingInt(Part::size);
+    private static final Comparator<Part> PRECEDENCE =
+            Comparator.comparingInt(Part::rank).thenComparingInt(Part::size);
 
     private final int height;
     private final int width;
@@ -47,7 +47,8 @@ public final class SegmentMerger {
         if (pixels.isEmpty()) {
             return;
         }
-        var part = new Part(name, value, order.contains(value) ? order.indexOf(value) : order.size(), pixels.cardinality());
+        var part = new Part(
+                name, value, order.contains(value) ? order.indexOf(value) : order.size(), pixels.cardinality());
         parts.add(part);
         int from = pixels.nextSetBit(0);
         while (from >= 0) {
@@ -101,7 +102,10 @@ public final class SegmentMerger {
         return new Merged(
                 label,
                 hidden,
-                overlaps.stream().map(pair -> String.join(" over ", pair)).sorted().toList());
+                overlaps.stream()
+                        .map(pair -> String.join(" over ", pair))
+                        .sorted()
+                        .toList());
     }
 
     /**

@@ -48,10 +48,13 @@ class DicomLabelTest {
         scan = scan.tilted(tilt);
         Slices slices = Slices.read(List.of(scan.write(folder.resolve("ct"), (x, y) -> 10 * x + y)), Optional.empty());
 
-        RawImage label = slices.labels(DrawnScan.save(contours(scan.box(2, 0, 1, 1, 2)), folder.resolve("RS")), CLASSES);
+        RawImage label =
+                slices.labels(DrawnScan.save(contours(scan.box(2, 0, 1, 1, 2)), folder.resolve("RS")), CLASSES);
 
         float[][] voxels = slices.channels().getFirst();
-        assertThat(IntStream.range(0, label.size()).filter(p -> label.at(p) == 1).mapToObj(p -> voxels[p / 49][p % 49]))
+        assertThat(IntStream.range(0, label.size())
+                        .filter(p -> label.at(p) == 1)
+                        .mapToObj(p -> voxels[p / 49][p % 49]))
                 .containsExactlyInAnyOrder(1f, 2f, 11f, 12f);
     }
 

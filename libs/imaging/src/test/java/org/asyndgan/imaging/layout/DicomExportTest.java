@@ -3,15 +3,15 @@ package org.asyndgan.imaging.layout;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.util.Arrays;
-import org.asyndgan.base.PrivateNames;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDateTime;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.asyndgan.base.PrivateNames;
 import org.asyndgan.base.Sha256;
 import org.asyndgan.imaging.annotation.DrawnScan;
 import org.asyndgan.imaging.annotation.DrawnScan.Frame;

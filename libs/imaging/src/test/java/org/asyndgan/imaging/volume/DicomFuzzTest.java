@@ -21,10 +21,6 @@ import static org.asyndgan.imaging.volume.DicomExamples.ultrasound;
 import static org.asyndgan.imaging.volume.DicomExamples.withTable;
 import static org.asyndgan.imaging.volume.DicomWriter.item;
 
-import org.asyndgan.imaging.dicom.TransferSyntax;
-import java.util.Optional;
-import org.asyndgan.imaging.dicom.DataSetBuilder;
-import org.asyndgan.imaging.annotation.DrawnScan;
 import com.sun.management.ThreadMXBean;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -36,6 +32,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
@@ -44,6 +41,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.asyndgan.base.CodedException;
+import org.asyndgan.imaging.annotation.DrawnScan;
+import org.asyndgan.imaging.dicom.DataSetBuilder;
+import org.asyndgan.imaging.dicom.TransferSyntax;
 import org.asyndgan.imaging.scan.Scan;
 import org.asyndgan.imaging.scan.ScanFiles;
 import org.junit.jupiter.api.Timeout;
@@ -76,7 +76,10 @@ class DicomFuzzTest {
         DrawnScan scan = DrawnScan.of(1, 5, 4, 2);
         var frame = new DrawnScan.Frame(1, 2, (x, _) -> x % 2);
         return Stream.of(
-                label("RTSTRUCT", scan, scan.structureSet(Map.of("a", List.of(scan.box(0, 1, 1, 3, 2), scan.box(2, 0, 0, 1, 1))))),
+                label(
+                        "RTSTRUCT",
+                        scan,
+                        scan.structureSet(Map.of("a", List.of(scan.box(0, 1, 1, 3, 2), scan.box(2, 0, 0, 1, 1))))),
                 label("binary SEG", scan, scan.segmentation("BINARY", List.of("a", "b"), frame, frame)),
                 label("label map", scan, scan.segmentation("LABELMAP", List.of("a"), frame)),
                 image(
@@ -138,7 +141,8 @@ class DicomFuzzTest {
                     VolumeFiles.segmentNames(file).forEach(structure -> values.put(structure, 1));
                     VolumeFiles.labelValues(file);
                     VolumeFiles.digest(file);
-                    Slices.read(List.of(file.resolveSibling("scan")), Optional.empty()).labels(file, values);
+                    Slices.read(List.of(file.resolveSibling("scan")), Optional.empty())
+                            .labels(file, values);
                 });
     }
 

@@ -29,7 +29,6 @@ import org.asyndgan.imaging.prepared.SiteDataset;
 import org.asyndgan.imaging.scan.DatasetSettings;
 import org.asyndgan.imaging.scan.Modality;
 import org.asyndgan.imaging.scan.ScanReading;
-import org.asyndgan.imaging.volume.Plane;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SiteId;
 import org.asyndgan.runtime.checkpoint.NetworkFile;
