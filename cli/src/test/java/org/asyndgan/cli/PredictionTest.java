@@ -25,6 +25,7 @@ import java.util.concurrent.Semaphore;
 import java.util.stream.IntStream;
 import javax.imageio.ImageIO;
 import org.asyndgan.base.FloatTensor;
+import org.asyndgan.base.FolderTree;
 import org.asyndgan.imaging.annotation.DrawnScan;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.image.RawImage;
@@ -130,6 +131,11 @@ class PredictionTest {
             assertThat(IntStream.range(0, found.size())).allMatch(p -> found.at(p) == expected.at(p));
             assertThat(predict("--dicom", kind).error()).contains("already exist");
         }
+        Files.delete(images.resolve("q.nii"));
+        assertThat(predict("--dicom", "seg", "--skip-existing").exitCode()).isZero();
+        FolderTree.remove(series);
+        DrawnScan.of(2, 4 * SIDE, 3 * SIDE, 2).write(series);
+        assertThat(predict("--dicom", "seg", "--skip-existing").error()).contains("from another scan");
     }
 
     @Test

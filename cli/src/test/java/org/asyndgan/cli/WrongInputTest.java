@@ -41,7 +41,7 @@ class WrongInputTest {
 
         assertThat(result)
                 .isEqualTo(failure("There is no folder " + folder.resolve("nowhere")
-                        + ". Specify a folder with the subfolders images and labels, or a parent folder with one such folder per site."
+                        + ". Specify a folder with the subfolders images and labels, or a DICOM export, or a parent folder with one such folder per site."
                         + " (ADG-203)"));
     }
 

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
+import org.asyndgan.imaging.annotation.DicomLabels;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.labels.ClassTable;
 import org.asyndgan.imaging.layout.ScanTree;
@@ -35,11 +36,13 @@ public record DicomMasks(Kind kind, String version, Clock clock) {
         return "." + kind.name().toLowerCase(Locale.ROOT) + ".dcm";
     }
 
-    /** The masks refer to the first channel. Fails with ADG-627 if that is not a DICOM volume with a position. */
+    /** The masks refer to the first channel. A class with several names gets its first.
+     *
+     * @throws CodedException ADG-627 if that channel is not a DICOM volume with a position
+     */
     PredictedLabel labelOf(ScanTree.Case source, Scan scan, ClassTable classes) {
         Optional<Slices> volume = scan.volume().filter(Slices::isPlaced);
-        Optional<DicomScan> series = source.part()
-                .or(() -> DicomScan.in(scan.files().first()).stream().findFirst());
+        Optional<DicomScan> series = seriesOf(source);
         if (volume.isEmpty() || series.isEmpty()) {
             throw new CodedException(
                     ErrorCode.PREDICTION_INPUT_INVALID,
@@ -47,9 +50,29 @@ public record DicomMasks(Kind kind, String version, Clock clock) {
                             + " can refer to it. Pass its DICOM series to --predict, or leave out --dicom.");
         }
         List<Structure> structures = IntStream.range(1, classes.classes())
-                .mapToObj(k -> new Structure(ClassColours.displayName(classes.name(k)), ClassColours.ofLabel(k)))
+                .mapToObj(k -> new Structure(
+                        ClassColours.displayName(classes.name(k).split(" or ", 2)[0]), ClassColours.ofLabel(k)))
                 .toList();
         return new PredictedLabel(series.get(), volume.get().voxelGrid(), structures);
+    }
+
+    private static Optional<DicomScan> seriesOf(ScanTree.Case source) {
+        return source.part()
+                .or(() -> DicomScan.in(source.files().first()).stream().findFirst());
+    }
+
+    /** Whether an existing mask refers to this case, whose folder may have held another patient's scan before. */
+    static boolean belongsTo(Path mask, ScanTree.Case source) {
+        try {
+            List<DicomScan> series = seriesOf(source).stream().toList();
+            return DicomLabels.in(mask).stream()
+                    .anyMatch(label -> !label.references()
+                            .scansAmong(series, DicomScan::identifiers)
+                            .isEmpty());
+        } catch (CodedException _) {
+            // A damaged mask or scan needs the user's decision too.
+            return false;
+        }
     }
 
     void write(Path file, PredictedLabel label, LabelMap mask, String network) throws IOException {

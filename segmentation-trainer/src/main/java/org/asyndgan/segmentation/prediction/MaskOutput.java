@@ -79,11 +79,12 @@ record MaskOutput(
     }
 
     /** Whether a case needs no new mask. One that names no network may be a user's correction, and so is kept too. */
-    boolean keeps(ScanFiles files) {
-        Path mask = out.resolve(mask(files));
+    boolean keeps(ScanTree.Case source) {
+        Path mask = out.resolve(mask(source.files()));
         return skipExisting
                 && Files.exists(mask)
-                && Watermark.networkOf(mask).orElse(network).equals(network);
+                && Watermark.networkOf(mask).orElse(network).equals(network)
+                && (dicom.isEmpty() || DicomMasks.belongsTo(mask, source));
     }
 
     /** Fails with ADG-627 if the masks of these cases would replace images or masks, or contradict the folder's legend. */
@@ -121,7 +122,8 @@ record MaskOutput(
                     ErrorCode.PREDICTION_INPUT_INVALID,
                     existing + " of the masks already exist in " + out
                             + (skipExisting
-                                    ? ", and are from another network or --scale. Pass"
+                                    ? ", and are from another "
+                                            + (dicom.isPresent() ? "scan or network" : "network or --scale") + ". Pass"
                                     : ". Add --skip-existing to keep them, pass")
                             + " a different folder to --out, or add --overwrite to replace them.");
         }

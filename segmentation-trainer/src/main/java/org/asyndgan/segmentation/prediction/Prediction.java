@@ -92,9 +92,8 @@ public record Prediction(
             List<String> failures = new ArrayList<>(inputs.failures());
             String id = file.contentChecksum().substring(0, ID_DIGITS) + scale;
             var output = new MaskOutput(out, inputs, legend, id, overwrite, skipExisting, dicom);
-            List<ScanTree.Case> cases = inputs.cases().stream()
-                    .filter(one -> !output.keeps(one.files()))
-                    .toList();
+            List<ScanTree.Case> cases =
+                    inputs.cases().stream().filter(one -> !output.keeps(one)).toList();
             List<ScanFiles> scans = cases.stream().map(ScanTree.Case::files).toList();
             output.requireRoomFor(scans);
             scans.stream().filter(files -> !files.isVolume()).forEach(files -> requireKnownScale(files.first(), run));

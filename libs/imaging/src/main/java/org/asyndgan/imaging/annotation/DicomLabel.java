@@ -40,9 +40,15 @@ public sealed interface DicomLabel permits StructureSet, SegmentationObject {
     /** The free text that describes the object. */
     String comment();
 
-    /** Whether a reviewer has approved it. */
-    boolean isApproved();
+    Review review();
 
     /** Changes with the shape of any structure, but not with names, colours or the order in which they are stored. */
     String hash();
+
+    /** What a reviewer has decided. */
+    enum Review {
+        NONE,
+        APPROVED,
+        REJECTED
+    }
 }

@@ -52,8 +52,7 @@ public final class DicomLabels {
         return Optional.of(file)
                 .filter(DicomFile::isOne)
                 .flatMap(_ -> DicomLabel.of(DicomFile.read(file)))
-                .map(label ->
-                        new Summary(file, label.names(), label.references(), label.comment(), label.isApproved()));
+                .map(label -> new Summary(file, label.names(), label.references(), label.comment(), label.review()));
     }
 
     /** Reads a file that {@link #isOne} accepts. */
@@ -63,5 +62,6 @@ public final class DicomLabels {
     }
 
     /** The header of a {@link DicomLabel}. */
-    public record Summary(Path file, List<String> names, References references, String comment, boolean isApproved) {}
+    public record Summary(
+            Path file, List<String> names, References references, String comment, DicomLabel.Review review) {}
 }

@@ -212,8 +212,8 @@ final class SegmentationObject implements DicomLabel {
 
     /** A SEG has no element for it. */
     @Override
-    public boolean isApproved() {
-        return false;
+    public Review review() {
+        return Review.NONE;
     }
 
     @Override

@@ -7,7 +7,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -215,8 +214,12 @@ final class StructureSet implements DicomLabel {
     }
 
     @Override
-    public boolean isApproved() {
-        return file.text(Tag.APPROVAL_STATUS).equals(Optional.of("APPROVED"));
+    public Review review() {
+        return switch (file.text(Tag.APPROVAL_STATUS).orElse("")) {
+            case "APPROVED" -> Review.APPROVED;
+            case "REJECTED" -> Review.REJECTED;
+            default -> Review.NONE;
+        };
     }
 
     @Override

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 import org.asyndgan.imaging.access.Listing;
@@ -23,6 +24,7 @@ import org.asyndgan.imaging.scan.DatasetSettings;
 import org.asyndgan.imaging.scan.Modality;
 import org.asyndgan.imaging.scan.Scan;
 import org.asyndgan.imaging.scan.ScanFiles;
+import org.asyndgan.imaging.volume.VolumeFiles;
 
 /** Reports every guess about names with the way to override it, and the names that match nothing. Reads no pixels. */
 public final class NameCheck {
@@ -82,6 +84,7 @@ public final class NameCheck {
 
     private void labels(SiteFolder site) {
         List<CaseFiles> guessed = site.cases().stream()
+                .filter(files -> !VolumeFiles.isDicomLabel(files.label()))
                 .filter(files -> !("/" + files.name())
                         .endsWith("/" + ScanFiles.baseName(files.label()).orElse(Listing.name(files.label()))))
                 .toList();
@@ -150,9 +153,18 @@ public final class NameCheck {
         Map<String, Integer> classes = site.description().classes();
         Map<String, Set<Integer>> skippedBeside = new TreeMap<>();
         Map<String, Optional<String>> classOf = new TreeMap<>();
+        Set<String> rivals = new TreeSet<>();
         for (CaseFiles files : site.cases()) {
             List<String> names = Structures.names(files);
             names.forEach(name -> classOf.computeIfAbsent(name, key -> Structures.classOf(name, classes)));
+            names.stream()
+                    .distinct()
+                    .filter(name -> classOf.get(name).map(classes::get).orElse(0) != 0)
+                    .collect(Collectors.groupingBy(classOf::get))
+                    .values()
+                    .stream()
+                    .filter(alike -> alike.size() > 1)
+                    .forEach(alike -> rivals.add(String.join(" and ", alike)));
             List<Integer> values = names.stream()
                     .flatMap(name -> classOf.get(name).stream())
                     .map(classes::get)
@@ -164,6 +176,13 @@ public final class NameCheck {
                             .addAll(values));
         }
         classOf.forEach((name, found) -> guess(site.name(), "structure", name, found.orElse(name)));
+        if (!rivals.isEmpty()) {
+            warnings.add(new Warning(
+                    WarningCode.SYNONYMS,
+                    "Site " + site.name() + ": the structures " + Listing.some(rivals)
+                            + " occur in one case, and would be merged because their names are alike. In the labels of"
+                            + " dataset.json, give each of them the value of its class, or 0 to skip it."));
+        }
         if (skippedBeside.isEmpty()) {
             return;
         }

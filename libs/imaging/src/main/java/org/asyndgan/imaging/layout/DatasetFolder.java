@@ -266,7 +266,7 @@ public record DatasetFolder(Path root, List<SiteFolder> sites, List<String> skip
             throw new DatasetException(
                     ErrorCode.NO_IMAGES,
                     "There is no folder " + folder + ". Specify a folder with the subfolders images and labels, or a"
-                            + " parent folder with one such folder per site.");
+                            + " DICOM export, or a parent folder with one such folder per site.");
         }
     }
 

@@ -11,12 +11,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.Parallel;
 import org.asyndgan.base.PrivateNames;
 import org.asyndgan.imaging.access.Listing;
+import org.asyndgan.imaging.annotation.DicomLabel;
 import org.asyndgan.imaging.annotation.DicomLabels;
 import org.asyndgan.imaging.annotation.DicomLabels.Summary;
 import org.asyndgan.imaging.annotation.References;
@@ -129,7 +131,9 @@ final class DicomExport {
         Map<Found, List<Summary>> labelled = new LinkedHashMap<>();
         for (Summary label : labels) {
             List<Found> own = label.references().scansAmong(scans, Found::identifiers);
-            if (own.size() == 1) {
+            if (label.review() == DicomLabel.Review.REJECTED) {
+                skipped.addUnusedLabel();
+            } else if (own.size() == 1) {
                 labelled.computeIfAbsent(own.getFirst(), _ -> new ArrayList<>()).add(label);
             } else if (manifest.isPresent() || Watermark.originOf(label.file()) != Watermark.Origin.USER) {
                 skipped.addUnlisted(label.file());
@@ -207,11 +211,12 @@ final class DicomExport {
     }
 
     /** An unchecked prediction gives way to any other label. Several labels are one only as a folder of their own. */
-    private static Path labelOf(Found found, List<Summary> all) {
+    private Path labelOf(Found found, List<Summary> all) {
         List<Path> files = all.stream().map(Summary::file).toList();
         List<Path> checked = files.stream()
                 .filter(file -> Watermark.originOf(file) == Watermark.Origin.USER)
                 .toList();
+        IntStream.range(Math.max(1, checked.size()), files.size()).forEach(_ -> skipped.addUnusedLabel());
         if (checked.size() <= 1) {
             return (checked.isEmpty() ? files : checked).getFirst();
         }

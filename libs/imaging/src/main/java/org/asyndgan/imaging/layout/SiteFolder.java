@@ -133,10 +133,10 @@ public record SiteFolder(
         return withCases(left);
     }
 
-    /** Class names by mapped label value; empty if there are none. */
+    /** Class names by mapped label value, with several names of one value in their declared order; empty if there are none. */
     public Map<Integer, String> classNames() {
         Map<Integer, String> names = new TreeMap<>();
-        Map<String, Integer> classes = new TreeMap<>(description.classes());
+        Map<String, Integer> classes = description.classes();
         classes.entrySet()
                 .removeIf(label ->
                         labelMapping.ignores(label.getValue()) || label.getKey().equalsIgnoreCase(LabelMapping.IGNORE));

@@ -64,6 +64,7 @@ public record SkippedFiles(
         NOT_LISTED("not listed in the manifest"),
         UNLABELLED("without a final label"),
         UNREFERENCED("scans without RTSTRUCT or SEG"),
+        UNUSED_LABEL("labels that are rejected or are unchecked predictions"),
         /** A dose, a plan or any other file of a DICOM export. */
         EXPORTED("that are neither scans nor labels"),
         BESIDE("outside images and labels");
@@ -213,6 +214,10 @@ public record SkippedFiles(
         void addUnreferenced(Path scan) {
             add(Reason.UNREFERENCED);
             images.add(scan);
+        }
+
+        void addUnusedLabel() {
+            add(Reason.UNUSED_LABEL);
         }
 
         void addExported(Path file) {

@@ -2,6 +2,7 @@ package org.asyndgan.imaging.layout;
 
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -131,9 +132,16 @@ public final class Structures {
         if (description.labels().values().stream().flatMap(List::stream).anyMatch(value -> value > 0)) {
             return description;
         }
-        Set<String> names = new TreeSet<>();
-        cases.forEach(files -> names.addAll(names(files)));
-        return names.isEmpty() ? description : numbered(description, names, extended(description.classes(), names));
+        Map<String, Integer> counts = new TreeMap<>();
+        cases.forEach(files -> names(files).forEach(name -> counts.merge(name, 1, Integer::sum)));
+        Map<String, Integer> maxCounts = new HashMap<>();
+        counts.forEach((name, count) -> maxCounts.merge(Names.classKey(name), count, Math::max));
+        // The commonest spelling names a class.
+        Set<String> usual = new TreeSet<>(counts.keySet());
+        usual.removeIf(name -> counts.get(name) < maxCounts.get(Names.classKey(name)));
+        return counts.isEmpty()
+                ? description
+                : numbered(description, counts.keySet(), extended(description.classes(), usual));
     }
 
     /** Gives inferred classes the same values at all sites. */

@@ -14,6 +14,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.imaging.access.Listing;
+import org.asyndgan.imaging.annotation.DicomLabel;
 import org.asyndgan.imaging.annotation.DicomLabels;
 import org.asyndgan.imaging.labels.Foreground;
 import org.asyndgan.imaging.labels.PictureFolder;
@@ -74,7 +75,7 @@ public final class Watermark {
                     ? leastTrusted(Listing.all(entry).stream().filter(Files::isRegularFile))
                     : Origin.USER;
         }
-        if (dicomLabels(entry).anyMatch(DicomLabels.Summary::isApproved)) {
+        if (dicomLabels(entry).anyMatch(label -> label.review() == DicomLabel.Review.APPROVED)) {
             return Origin.USER;
         }
         return find(entry).map(mark -> originOf(entry, mark)).orElse(Origin.USER);

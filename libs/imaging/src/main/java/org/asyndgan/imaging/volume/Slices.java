@@ -330,7 +330,8 @@ public final class Slices {
         SegmentMerger.Merged merged = merger.merged();
         hiddenSegments.addAll(merged.hidden());
         if (!merged.overlaps().isEmpty()) {
-            remarks.add("Segments of " + label + " overlap, and one wins there: " + Listing.some(merged.overlaps()));
+            remarks.add("Segments of " + label + " overlap, and one wins there (" + Listing.some(merged.overlaps())
+                    + "); overlap_order in dataset.json can choose another");
         }
         return merged.label();
     }

@@ -105,6 +105,12 @@ public final class VolumeFiles {
     private static List<Segment> dicomSegments(Path label) {
         Map<String, Segment> byName = new LinkedHashMap<>();
         for (DicomLabels.Summary file : DicomLabels.in(label)) {
+            if (file.review() == DicomLabel.Review.REJECTED) {
+                throw new CodedException(
+                        ErrorCode.LABELS_UNUSABLE,
+                        "A reviewer has rejected the label " + file.file()
+                                + ". Replace it by the corrected one, or remove it.");
+            }
             for (String name : file.names()) {
                 Segment other = byName.put(name, new Segment(name, file.file(), 0, Segment.ANY));
                 if (other != null) {

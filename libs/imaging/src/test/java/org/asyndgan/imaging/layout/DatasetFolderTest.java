@@ -278,7 +278,7 @@ class DatasetFolderTest {
             refused(
                     () -> DatasetFolder.open(root.resolve("nowhere")),
                     "There is no folder " + root.resolve("nowhere") + ". Specify a folder with the subfolders images"
-                            + " and labels, or a parent folder with one such folder per site. (ADG-203)");
+                            + " and labels, or a DICOM export, or a parent folder with one such folder per site. (ADG-203)");
         }
 
         @Test

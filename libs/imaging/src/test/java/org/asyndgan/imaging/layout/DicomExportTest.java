@@ -11,18 +11,21 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.asyndgan.base.PrivateNames;
 import org.asyndgan.base.Sha256;
 import org.asyndgan.imaging.annotation.DrawnScan;
 import org.asyndgan.imaging.annotation.DrawnScan.Frame;
 import org.asyndgan.imaging.dicom.DataSetBuilder;
 import org.asyndgan.imaging.dicom.Tag;
+import org.asyndgan.imaging.inspect.NameCheck;
 import org.asyndgan.imaging.output.dicom.PredictedLabel;
 import org.asyndgan.imaging.patients.CaseFiles;
 import org.asyndgan.imaging.patients.HeldOut;
 import org.asyndgan.imaging.patients.Split;
 import org.asyndgan.imaging.patients.Watermark;
 import org.asyndgan.imaging.prepared.LoadedCase;
+import org.asyndgan.imaging.problem.WarningCode;
 import org.asyndgan.imaging.volume.DicomScan;
 import org.asyndgan.imaging.volume.Plane;
 import org.asyndgan.imaging.volume.Slices;
@@ -199,6 +202,41 @@ class DicomExportTest {
 
         assertEachHasItsOwnLabel(site, 1);
         assertThat(site.skipped().ownOutput()).containsExactly("p2");
+    }
+
+    @Test
+    void aRejectedStructureSetIsNeverALabel() throws IOException {
+        DataSetBuilder rejected = scan(1).structureSet(Map.of("cord", List.of(scan(1).box(0, 0, 0, 5, 5))))
+                .text(Tag.APPROVAL_STATUS, "REJECTED");
+        scan(1).write(folder.resolve("images/a"));
+        DrawnScan.save(rejected, folder.resolve("images/a/RS0"));
+        contours(1, "images/a/RS1");
+
+        assertEachHasItsOwnLabel(SiteFolder.open(folder), 1);
+        assertThat(SiteFolder.open(folder).skipped().description()).contains("1 labels that are rejected");
+
+        DrawnScan.save(rejected, folder.resolve("labels/a.dcm"));
+        assertThatThrownBy(() -> SiteFolder.open(folder)).hasMessageContainingAll("rejected", "labels/a.dcm");
+    }
+
+    @Test
+    void aClassHasItsCommonestSpellingAndTwoSpellingsInOneCaseStopARun() throws IOException {
+        List<List<String>> names =
+                List.of(List.of("Parotid_L"), List.of("Parotid_L"), List.of("LeftParotid", "Parotid_L"));
+        for (int id = 0; id < names.size(); id++) {
+            List<DataSetBuilder> box = List.of(scan(id).box(0, 0, 0, 1, 1));
+            scan(id).write(folder.resolve("p" + id));
+            DrawnScan.save(
+                    scan(id).structureSet(names.get(id).stream().collect(Collectors.toMap(name -> name, _ -> box))),
+                    folder.resolve("p" + id + "/RS"));
+        }
+        DatasetFolder data = DatasetFolder.open(folder);
+
+        assertThat(data.classNames()).containsEntry(1, "Parotid_L").hasSize(2);
+        assertThat(NameCheck.of(data).warnings()).singleElement().satisfies(warning -> {
+            assertThat(warning.code()).isEqualTo(WarningCode.SYNONYMS);
+            assertThat(warning.toString()).contains("LeftParotid and Parotid_L occur in one case");
+        });
     }
 
     @Test

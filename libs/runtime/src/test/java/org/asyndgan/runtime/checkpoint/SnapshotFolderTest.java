@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -84,17 +83,15 @@ class SnapshotFolderTest {
     void fallsBackToTheOneBeforeWhicheverByteIsDamaged() throws IOException {
         save(1, 2);
         byte[] bytes = Files.readAllBytes(file(2));
-        int padding = new String(bytes, StandardCharsets.ISO_8859_1).lastIndexOf('}') + 1;
 
         for (int at = 0; at < bytes.length; at++) {
             byte[] damaged = bytes.clone();
             damaged[at] ^= 1;
             Files.write(file(2), damaged);
 
-            boolean isPadding = at >= padding && at < bytes.length - 2 * Float.BYTES;
             assertThat(SnapshotFolder.latestIn(root, warnings::add).map(SnapshotFile::step))
                     .as("byte %d", at)
-                    .contains(isPadding ? 2L : 1L);
+                    .contains(1L);
         }
         assertThat(warnings)
                 .anySatisfy(warning -> assertThat(warning).contains("snapshot-000000000002.safetensors", "checksum"));
