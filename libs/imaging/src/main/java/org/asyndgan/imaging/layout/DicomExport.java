@@ -125,7 +125,8 @@ final class DicomExport {
     /**
      * Returns the labelled scans by name, or those that a manifest lists.
      *
-     * @throws DatasetException ADG-204 if a label has no scan or could belong to several, ADG-213 if a scan has rival labels
+     * @throws DatasetException ADG-204 if a label has no scan or could belong to several, ADG-213 if a scan has rival labels or
+     *     the name of another
      */
     List<CaseFiles> cases(Optional<Manifest> manifest, Map<Integer, String> channelNames) {
         Map<Found, List<Summary>> labelled = new LinkedHashMap<>();
@@ -144,8 +145,7 @@ final class DicomExport {
         scans.stream()
                 .filter(found -> !labelled.containsKey(found))
                 .forEach(found -> skipped.addUnreferenced(found.entry()));
-        SortedMap<String, Found> byName = new TreeMap<>();
-        labelled.keySet().forEach(found -> byName.put(name(found, labelled.keySet()), found));
+        SortedMap<String, Found> byName = byName(labelled.keySet());
         List<CaseFiles> cases = new ArrayList<>();
         Map<String, Manifest.Row> rows =
                 manifest.map(own -> rows(own, byName.keySet())).orElse(Map.of());
@@ -180,6 +180,21 @@ final class DicomExport {
                                                 root.relativize(found.entry()).toString())
                                         .toList())
                                 + "), because its references fit them all. Keep only the one on which it was drawn.");
+    }
+
+    private SortedMap<String, Found> byName(Set<Found> labelled) {
+        SortedMap<String, Found> byName = new TreeMap<>();
+        for (Found found : labelled) {
+            String name = name(found, labelled);
+            Found other = byName.put(name, found);
+            if (other != null) {
+                throw new DatasetException(
+                        ErrorCode.DUPLICATE_CASE,
+                        "Scans " + other.entry() + " and " + found.entry() + " would both be the case " + name
+                                + ", because a case is named after its path. Move one into a folder with another name.");
+            }
+        }
+        return byName;
     }
 
     private String name(Found found, Set<Found> labelled) {

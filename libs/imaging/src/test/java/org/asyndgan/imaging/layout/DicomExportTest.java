@@ -165,6 +165,17 @@ class DicomExportTest {
     }
 
     @Test
+    void twoScansThatWouldGetOneNameStopTheCommand() throws IOException {
+        scan(1).write(folder.resolve("a"));
+        contours(1, "a/RS");
+        scan(2).write(folder.resolve("images/a"));
+        contours(2, "images/a/RS");
+
+        assertThatThrownBy(() -> SiteFolder.open(folder))
+                .hasMessageContainingAll("ADG-213", "images/a", "would both be the case a");
+    }
+
+    @Test
     void severalLabelsOfAScanAreMergedOnlyFromOneFolderAndWithDifferentStructures() throws IOException {
         scan(1).write(folder.resolve("a"));
         contours(1, "a/RS");
