@@ -553,7 +553,7 @@ public record RunSettings(
                     "Factor by which the centre strengthens what the sites' denoisers have learnt; 1 leaves their answers as they are")
             double guidance,
 
-            @Help("Where it does so: at ALL_LEVELS of noise, only at LOW_NOISE, or at high noise SPARING_LABELS")
+            @Help("Where it does so: at ALL_LEVELS of noise, or at high noise SPARING_LABELS")
             GuidanceScope guidanceScope,
 
             @Help("What neighbouring slices of a synthetic volume share: their coarse LAYOUT, or all PIXELS")

@@ -7,8 +7,6 @@ package org.asyndgan.base.method;
 public enum GuidanceScope {
     ALL_LEVELS,
 
-    /** Only up to that level. */
-    LOW_NOISE,
 
     /** Up to that level everywhere, and above it only away from the labels. */
     SPARING_LABELS;

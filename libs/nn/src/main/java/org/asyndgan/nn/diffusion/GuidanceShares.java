@@ -24,7 +24,6 @@ final class GuidanceShares {
         int width = labels.dim(2);
         return switch (sigma <= MAX_LOW_SIGMA ? GuidanceScope.ALL_LEVELS : scope) {
             case ALL_LEVELS -> FloatTensor.generate(_ -> 1, height, width);
-            case LOW_NOISE -> FloatTensor.zeros(height, width);
             case SPARING_LABELS -> awayFrom(labels);
         };
     }

@@ -20,17 +20,6 @@ class GuidanceTest {
     }
 
     @Test
-    void leavesAnswersAtHighNoiseAsTheyAre() {
-        FloatTensor denoised = FloatTensor.of(new float[] {0.25f, 0.25f, 2}, 3, 1, 1, 1);
-        float[] sigmas = {0.4f, 0.6f, 6};
-
-        assertThat(new Guidance(2, GuidanceScope.LOW_NOISE)
-                        .apply(denoised, sigmas, FloatTensor.zeros(3, 1, 1, 1), () -> FloatTensor.zeros(3, 1, 1, 1))
-                        .toArray())
-                .containsExactly(0.5f, 0.25f, 1);
-    }
-
-    @Test
     void sparesTheLabelsAndTheirSurroundingsOnlyAtHighNoise() {
         FloatTensor denoised = FloatTensor.generate(_ -> 0.25, 2, 1, 1, 9);
         FloatTensor labels = FloatTensor.generate(i -> i % 18 == 9 ? 1 : 0, 2, 2, 1, 9);
