@@ -33,7 +33,7 @@ public final class AveragedPrediction {
      * @return [K, H, W] in [0, 1]
      */
     public FloatTensor of(FloatTensor image) {
-        FloatTensor logits = network.forward(
+        FloatTensor logits = network.predict(
                 FloatTensor.stack(flips.stream().map(flip -> flip.of(image)).toList()));
         return IntStream.range(0, flips.size())
                 .mapToObj(i -> flips.get(i).inverse().of(softmax(logits.row(i), 1f / flips.size())))

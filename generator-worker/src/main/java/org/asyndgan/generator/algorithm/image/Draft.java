@@ -22,7 +22,7 @@ public record Draft(FloatTensor image, DraftGrid grid) {
         if (factor <= 1) {
             return this;
         }
-        FloatTensor large = upscaler.forward(image.reshape(image.dim(0), 1, side, side))
+        FloatTensor large = upscaler.predict(image.reshape(image.dim(0), 1, side, side))
                 .reshape(image.dim(0), Upscaler.FACTOR * side, Upscaler.FACTOR * side);
         return new Draft(
                 new Resize(factor * side, factor * side).of(large.clipped()),

@@ -44,6 +44,12 @@ final class TorchExecution implements DeviceExecution {
         });
     }
 
+    @Override
+    public NamedTensors predict(NamedTensors inputs) {
+        requireFit(network.shapeOf(inputs));
+        return training().predict(inputs);
+    }
+
     /** Rejects an invalid shape with the layer's error message instead of libtorch's. */
     private void requireFit(BatchShape shape) {
         if (!checkedShapes.contains(shape)) {
@@ -84,7 +90,7 @@ final class TorchExecution implements DeviceExecution {
     }
 
     @Override
-    public DeviceTraining training() {
+    public TorchTraining training() {
         return new TorchTraining(libtorch, network, weights);
     }
 

@@ -34,8 +34,7 @@ final class TorchTraining implements DeviceTraining {
         this.weights = weights;
     }
 
-    @Override
-    public NamedTensors predict(NamedTensors inputs) {
+    NamedTensors predict(NamedTensors inputs) {
         var noGradients = new NoGradGuard();
         try (noGradients) {
             return libtorch.call(() -> {

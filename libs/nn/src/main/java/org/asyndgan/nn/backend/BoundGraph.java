@@ -79,8 +79,20 @@ public final class BoundGraph {
                     bound.bindLayer(node, inputs -> layer.bind(bound.workspace, inputs.get(0), inputs.get(1)));
             };
             bound.slots.put(node.result(), new Slot(result));
+            if (!workspace.hasBackward()) {
+                workspace.reuseAllBut(bound.readLater());
+            }
         }
         return bound;
+    }
+
+    /** The maps of the outputs, and of the operands of the nodes that are not bound yet. */
+    private Set<FeatureMaps> readLater() {
+        return slots.keySet().stream()
+                .filter(value -> graph.outputs().containsValue(value)
+                        || graph.consumers(value).stream().anyMatch(node -> !slots.containsKey(node.result())))
+                .map(value -> slots.get(value).signal.value())
+                .collect(Collectors.toSet());
     }
 
     /** Only layers read values in the backward pass, so any other value can share the buffer of its gradient. */
@@ -90,7 +102,7 @@ public final class BoundGraph {
             case Layer _, BinaryLayer _ -> true;
             case LinearOperator _ -> false;
         });
-        return new Signal(isSaved ? workspace.like(gradient) : gradient, gradient);
+        return new Signal(isSaved || !workspace.hasBackward() ? workspace.like(gradient) : gradient, gradient);
     }
 
     private Signal bindLayer(Graph.Node node, Function<List<Signal>, Stage> binding) {

@@ -13,12 +13,13 @@ final class BoundShape implements AutoCloseable {
 
     private final Graph graph;
     private final BatchShape shape;
-    private final Workspace shared = new Workspace();
+    private final Workspace shared;
     private final List<Bound> all = new ArrayList<>();
     private final Deque<Bound> free = new ArrayDeque<>();
 
-    BoundShape(Graph graph, BatchShape shape) {
+    BoundShape(Graph graph, BatchShape shape, Workspace shared) {
         this.graph = graph;
+        this.shared = shared;
         this.shape = shape;
     }
 

@@ -14,6 +14,9 @@ public interface Execution extends AutoCloseable {
     /** Runs a forward pass and saves its activations until the next one. */
     NamedTensors forward(NamedTensors inputs, long[] sampleSeeds);
 
+    /** Runs a forward pass without dropout, and saves nothing for a backward pass. */
+    NamedTensors predict(NamedTensors inputs);
+
     /** Protects the last forward pass's activations from being overwritten. Call at most once per pass. */
     Kept keep();
 

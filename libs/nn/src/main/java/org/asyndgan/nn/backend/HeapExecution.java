@@ -1,4 +1,5 @@
 package org.asyndgan.nn.backend;
+import org.asyndgan.nn.kernel.Workspace;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -19,7 +20,7 @@ final class HeapExecution implements Execution {
     private final Graph graph;
     private final ParameterVector vector;
     private final HeapWeights weights;
-    private final Map<BatchShape, BoundShape> bound = new LinkedHashMap<>(SHAPES_KEPT, 0.75f, true);
+    private final Map<Use, BoundShape> bound = new LinkedHashMap<>(SHAPES_KEPT, 0.75f, true);
     private Bound last;
 
     HeapExecution(Graph network, long seed) {
@@ -32,28 +33,34 @@ final class HeapExecution implements Execution {
     @Override
     public NamedTensors forward(NamedTensors inputs, long[] sampleSeeds) {
         vector.publish();
-        last = next(graph.shapeOf(inputs));
+        last = next(new Use(graph.shapeOf(inputs), /* hasBackward= */ true));
         return last.graph().forward(inputs, sampleSeeds);
     }
 
-    private Bound next(BatchShape input) {
-        BoundShape shape = bound(input);
+    @Override
+    public NamedTensors predict(NamedTensors inputs) {
+        vector.publish();
+        return next(new Use(graph.shapeOf(inputs), /* hasBackward= */ false)).graph().forward(inputs, new long[0]);
+    }
+
+    private Bound next(Use use) {
+        BoundShape shape = bound(use);
         if (!shape.hasRoom()) {
             bound.values().forEach(BoundShape::trim);
         }
         return shape.next();
     }
 
-    private BoundShape bound(BatchShape shape) {
-        BoundShape present = bound.get(shape);
+    private BoundShape bound(Use use) {
+        BoundShape present = bound.get(use);
         if (present != null) {
             return present;
         }
         if (bound.size() >= SHAPES_KEPT) {
             closeEldest();
         }
-        BoundShape created = new BoundShape(graph, shape);
-        bound.put(shape, created);
+        BoundShape created = new BoundShape(graph, use.shape(), use.hasBackward() ? new Workspace() : Workspace.forwardOnly());
+        bound.put(use, created);
         return created;
     }
 
@@ -91,6 +98,8 @@ final class HeapExecution implements Execution {
         bound.values().forEach(BoundShape::close);
         vector.close();
     }
+
+    private record Use(BatchShape shape, boolean hasBackward) {}
 
     private final class KeptBound implements Kept {
 

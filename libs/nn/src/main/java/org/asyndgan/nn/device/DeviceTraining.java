@@ -10,9 +10,6 @@ import org.asyndgan.nn.loss.Loss;
 /** Whole passes of one network on its device, which keep no activations. Not thread-safe. */
 public interface DeviceTraining {
 
-    /** Runs the network without dropout or noise, and without recording anything for a backward pass. */
-    NamedTensors predict(NamedTensors inputs);
-
     /** Returns the loss of the network's outputs, and adds its gradient to that of the parameters. */
     double learn(NamedTensors inputs, Loss loss, FloatTensor target);
 

@@ -27,11 +27,7 @@ public final class DenoisingNetwork implements AutoCloseable {
 
     /** Returns the estimate D(x) of the clean images, [B, C, H, W]; it is not clipped to [−1, 1]. */
     public synchronized FloatTensor denoise(NoisyBatch batch) {
-        NamedTensors inputs = architecture.inputs(batch);
-        return network.onDevice()
-                .map(device -> device.predict(inputs))
-                .orElseGet(() -> network.forward(inputs))
-                .get(Denoiser.DENOISED);
+        return network.predict(architecture.inputs(batch)).get(Denoiser.DENOISED);
     }
 
     /**

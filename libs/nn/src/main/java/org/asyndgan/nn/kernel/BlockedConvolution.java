@@ -1,4 +1,5 @@
 package org.asyndgan.nn.kernel;
+import java.util.Optional;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -45,12 +46,7 @@ final class BlockedConvolution implements ConvolutionKernel, AutoCloseable {
     private final Call loadWeight;
     private final Call forward;
     private final Runnable storeOutput;
-    private final Runnable loadOutputGradient;
-    private final Call loadWeightBackward;
-    private final Call backwardInput;
-    private final Runnable storeInputGradient;
-    private final Call backwardWeight;
-    private final Call storeWeightGradient;
+    private final Optional<Backward> backward;
 
     // PointerScope takes generic varargs. The scope owns oneDNN's objects; the workspace owns the arrays.
     @SuppressWarnings("unchecked")
@@ -62,10 +58,7 @@ final class BlockedConvolution implements ConvolutionKernel, AutoCloseable {
             String of = sharing(shape);
             memory x = OneDnn.staging(workspace, "x" + of, plan.input);
             memory y = OneDnn.staging(workspace, "y" + of, plan.output);
-            memory dx = OneDnn.staging(workspace, "dx" + of, plan.input);
             memory w = OneDnn.staging(workspace, "w" + of, plan.forward.weights_desc());
-            memory wBackward = OneDnn.staging(workspace, "wBackward" + of, plan.backwardInput.weights_desc());
-            memory dw = OneDnn.staging(workspace, "dw" + of, plan.backwardWeight.diff_weights_desc());
             memory plainWeight = OneDnn.over(operands.weight(), plan.plainWeight);
             loadInput = reorder(operands.input(), x, true);
             loadWeight = OneDnn.reorder(plainWeight, plan.unpadded(w, LAYOUT.weight));
@@ -76,21 +69,9 @@ final class BlockedConvolution implements ConvolutionKernel, AutoCloseable {
                     .with(dnnl.DNNL_ARG_BIAS, bias(workspace, operands, plan.bias))
                     .with(dnnl.DNNL_ARG_DST, y);
             storeOutput = reorder(operands.output(), y, false);
-            loadOutputGradient = reorder(operands.output(), y, true);
-            loadWeightBackward = OneDnn.reorder(plainWeight, plan.unpadded(wBackward, LAYOUT.backwardWeight));
-            backwardInput = new Call(new convolution_backward_data(plan.backwardInput))
-                    .withScratchpad(workspace, plan.backwardInput)
-                    .with(dnnl.DNNL_ARG_DIFF_DST, y)
-                    .with(dnnl.DNNL_ARG_WEIGHTS, wBackward)
-                    .with(dnnl.DNNL_ARG_DIFF_SRC, dx);
-            storeInputGradient = reorder(operands.inputGradient(), dx, false);
-            backwardWeight = new Call(new convolution_backward_weights(plan.backwardWeight))
-                    .withScratchpad(workspace, plan.backwardWeight)
-                    .with(dnnl.DNNL_ARG_SRC, x)
-                    .with(dnnl.DNNL_ARG_DIFF_DST, y)
-                    .with(dnnl.DNNL_ARG_DIFF_WEIGHTS, dw);
-            storeWeightGradient = OneDnn.reorder(
-                    plan.unpadded(dw, LAYOUT.weight), OneDnn.over(operands.weightGradient(), plan.plainWeight));
+            backward = workspace.hasBackward()
+                    ? Optional.of(new Backward(workspace, shape, plan, operands, x, y))
+                    : Optional.empty();
         }
     }
 
@@ -200,22 +181,59 @@ final class BlockedConvolution implements ConvolutionKernel, AutoCloseable {
     @Override
     public void backward(boolean wantsInput, boolean wantsWeight) {
         NativeLibrary.ops();
-        loadOutputGradient.run();
-        if (wantsWeight) {
-            loadInput.run();
-            backwardWeight.run();
-            storeWeightGradient.run();
-        }
-        if (wantsInput) {
-            loadWeightBackward.run();
-            backwardInput.run();
-            storeInputGradient.run();
-        }
+        backward.orElseThrow().run(wantsInput, wantsWeight);
     }
 
     @Override
     public void close() {
         scope.close();
+    }
+
+    /** The calls of the backward pass, which share the blocked input x and output y with the forward pass. */
+    private final class Backward {
+        private final Runnable loadOutputGradient;
+        private final Call loadWeightBackward;
+        private final Call backwardInput;
+        private final Runnable storeInputGradient;
+        private final Call backwardWeight;
+        private final Call storeWeightGradient;
+
+        Backward(Workspace workspace, ConvolutionShape shape, Plan plan, Operands operands, memory x, memory y) {
+            String of = sharing(shape);
+            memory dx = OneDnn.staging(workspace, "dx" + of, plan.input);
+            memory w = OneDnn.staging(workspace, "wBackward" + of, plan.backwardInput.weights_desc());
+            memory dw = OneDnn.staging(workspace, "dw" + of, plan.backwardWeight.diff_weights_desc());
+            loadOutputGradient = reorder(operands.output(), y, true);
+            loadWeightBackward = OneDnn.reorder(
+                    OneDnn.over(operands.weight(), plan.plainWeight), plan.unpadded(w, LAYOUT.backwardWeight));
+            backwardInput = new Call(new convolution_backward_data(plan.backwardInput))
+                    .withScratchpad(workspace, plan.backwardInput)
+                    .with(dnnl.DNNL_ARG_DIFF_DST, y)
+                    .with(dnnl.DNNL_ARG_WEIGHTS, w)
+                    .with(dnnl.DNNL_ARG_DIFF_SRC, dx);
+            storeInputGradient = reorder(operands.inputGradient(), dx, false);
+            backwardWeight = new Call(new convolution_backward_weights(plan.backwardWeight))
+                    .withScratchpad(workspace, plan.backwardWeight)
+                    .with(dnnl.DNNL_ARG_SRC, x)
+                    .with(dnnl.DNNL_ARG_DIFF_DST, y)
+                    .with(dnnl.DNNL_ARG_DIFF_WEIGHTS, dw);
+            storeWeightGradient = OneDnn.reorder(
+                    plan.unpadded(dw, LAYOUT.weight), OneDnn.over(operands.weightGradient(), plan.plainWeight));
+        }
+
+        void run(boolean wantsInput, boolean wantsWeight) {
+            loadOutputGradient.run();
+            if (wantsWeight) {
+                loadInput.run();
+                backwardWeight.run();
+                storeWeightGradient.run();
+            }
+            if (wantsInput) {
+                loadWeightBackward.run();
+                backwardInput.run();
+                storeInputGradient.run();
+            }
+        }
     }
 
     /** The layouts in which a block of channels fills one vector register. */

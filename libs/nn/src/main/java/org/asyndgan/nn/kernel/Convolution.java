@@ -38,8 +38,8 @@ public final class Convolution {
                 : Optional.empty();
         long[] in = {shape.batch(), shape.inputs(), shape.height(), shape.width()};
         long[] out = {shape.batch(), shape.outputs(), shape.outputHeight(), shape.outputWidth()};
-        this.input = keepsInput ? workspace.array(in) : workspace.staging("input", in);
-        this.inputGradient = workspace.staging("inputGradient", in);
+        this.input = keepsInput && workspace.hasBackward() ? workspace.array(in) : workspace.staging("input", in);
+        this.inputGradient = workspace.hasBackward() ? workspace.staging("inputGradient", in) : NativeArray.NONE;
         this.output = workspace.staging("output", out);
         this.kernel = workspace.isMeasuring() ? measured(workspace, shape) : kernel(workspace, shape, bias);
     }

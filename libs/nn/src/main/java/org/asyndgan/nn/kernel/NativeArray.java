@@ -16,7 +16,7 @@ import org.nd4j.linalg.indexing.NDArrayIndex;
  */
 public final class NativeArray implements AutoCloseable {
 
-    /** The placeholder used in memory estimates. */
+    /** The placeholder for an array that is only counted, or never used. */
     static final NativeArray NONE = new NativeArray(null, FloatBuffer.allocate(0));
 
     private final INDArray array;

@@ -18,7 +18,7 @@ final class Nd4jConvolution implements ConvolutionKernel {
     private final boolean isPacked;
     private final Operands operands;
     private final Operation forward;
-    private final Operation backward;
+    private Operation backward;
     private RotatedKernel rotated;
     private Operation backwardInput;
     private PhaseGradient phases;
@@ -46,11 +46,13 @@ final class Nd4jConvolution implements ConvolutionKernel {
                 operands.bias().map(b -> new INDArray[] {x, w, b}).orElseGet(() -> new INDArray[] {x, w}),
                 new INDArray[] {y},
                 arguments));
-        this.backward = workspace.own(new Operation(
-                "conv2d_bp",
-                new INDArray[] {x, w, y},
-                new INDArray[] {operands.inputGradient().array(), operands.weightGradient()},
-                arguments));
+        if (workspace.hasBackward()) {
+            this.backward = workspace.own(new Operation(
+                    "conv2d_bp",
+                    new INDArray[] {x, w, y},
+                    new INDArray[] {operands.inputGradient().array(), operands.weightGradient()},
+                    arguments));
+        }
     }
 
     /** Adds this kernel's scratch buffers to a memory estimate. */

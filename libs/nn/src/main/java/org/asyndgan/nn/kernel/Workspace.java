@@ -1,4 +1,5 @@
 package org.asyndgan.nn.kernel;
+import java.util.Set;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -16,7 +17,8 @@ import org.asyndgan.base.ErrorCode;
  * <p>Each saved pass has a {@link #child} workspace for its activations. Children share the parent's scratch and
  * gradient buffers.
  *
- * <p>A {@link #measuring} workspace only counts bytes; layers bound to it cannot run.
+ * <p>A {@link #forwardOnly} workspace has no gradients, and reuses the maps that no later layer reads. A {@link #measuring}
+ * one only counts bytes; layers bound to it cannot run.
  */
 public final class Workspace implements AutoCloseable {
 
@@ -29,28 +31,45 @@ public final class Workspace implements AutoCloseable {
     private final Workspace shared;
 
     private final boolean isMeasuring;
+    private final boolean hasBackward;
+
+    /** The results of {@link #maps} that are in use, and those that it may return again. */
+    private final List<FeatureMaps> used = new ArrayList<>();
+
+    private final List<FeatureMaps> unused = new ArrayList<>();
     private int gradientsGiven;
     private long heapBytes;
     private long nativeBytes;
     private long borrowedBytes;
 
     public Workspace() {
-        this(false);
+        this(/* isMeasuring= */ false, /* hasBackward= */ true);
     }
 
-    private Workspace(boolean isMeasuring) {
+    private Workspace(boolean isMeasuring, boolean hasBackward) {
         this.isMeasuring = isMeasuring;
+        this.hasBackward = hasBackward;
         this.shared = this;
     }
 
     private Workspace(Workspace shared) {
         this.isMeasuring = shared.isMeasuring;
+        this.hasBackward = shared.hasBackward;
         this.shared = shared;
     }
 
     /** A workspace that counts what it would allocate. */
     public static Workspace measuring() {
-        return new Workspace(true);
+        return new Workspace(/* isMeasuring= */ true, /* hasBackward= */ true);
+    }
+
+    /** A workspace for passes that are never backpropagated. */
+    public static Workspace forwardOnly() {
+        return new Workspace(/* isMeasuring= */ false, /* hasBackward= */ false);
+    }
+
+    public boolean hasBackward() {
+        return hasBackward;
     }
 
     /** A workspace for the same network and shape, to be closed before this one. */
@@ -73,8 +92,25 @@ public final class Workspace implements AutoCloseable {
         return isMeasuring;
     }
 
-    /** Allocates feature maps that are not shared with other layers. */
+    /** Returns feature maps that no other layer gets until {@link #reuseAllBut} frees them. */
     public FeatureMaps maps(int batch, int channels, int height, int width) {
+        int[] shape = {batch, channels, height, width};
+        FeatureMaps maps = unused.reversed().stream()
+                .filter(one -> Arrays.equals(one.shape(), shape))
+                .findFirst()
+                .orElseGet(() -> allocate(batch, channels, height, width));
+        unused.remove(maps);
+        used.add(maps);
+        return maps;
+    }
+
+    /** Lets the layers that are bound from now on overwrite all other maps. A backward pass would still need them. */
+    public void reuseAllBut(Set<FeatureMaps> needed) {
+        used.stream().filter(maps -> !needed.contains(maps)).forEach(unused::add);
+        used.retainAll(needed);
+    }
+
+    private FeatureMaps allocate(int batch, int channels, int height, int width) {
         var maps = new FeatureMaps(batch, channels, height, width, isMeasuring);
         heapBytes += (long) Float.BYTES * maps.size();
         return maps;
@@ -86,8 +122,11 @@ public final class Workspace implements AutoCloseable {
 
     /** A gradient buffer, valid for one backward pass. All children must request the same shapes in the same order. */
     public FeatureMaps gradient(int batch, int channels, int height, int width) {
+        if (!hasBackward) {
+            return new FeatureMaps(batch, channels, height, width, /* isMeasured= */ true);
+        }
         if (gradientsGiven == shared.gradients.size()) {
-            shared.gradients.add(shared.maps(batch, channels, height, width));
+            shared.gradients.add(shared.allocate(batch, channels, height, width));
         }
         return shared.gradients.get(gradientsGiven++);
     }
@@ -95,7 +134,7 @@ public final class Workspace implements AutoCloseable {
     /** Scratch feature maps, shared per shape; their contents are valid for one call. */
     public FeatureMaps scratch(int batch, int channels, int height, int width) {
         return shared.scratch.computeIfAbsent(
-                List.of(batch, channels, height, width), key -> shared.maps(batch, channels, height, width));
+                List.of(batch, channels, height, width), key -> shared.allocate(batch, channels, height, width));
     }
 
     /** Allocates a native array that is not shared with other layers. */

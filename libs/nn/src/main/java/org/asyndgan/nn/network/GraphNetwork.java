@@ -1,4 +1,5 @@
 package org.asyndgan.nn.network;
+import java.util.function.Supplier;
 
 import java.util.Arrays;
 import java.util.Map;
@@ -59,15 +60,24 @@ final class GraphNetwork implements Network {
                     "The " + name() + " was given " + sampleSeeds.length + " dropout seeds for " + shape.batch()
                             + " samples; give one per sample, or none to turn dropout off");
         }
+        NamedTensors outputs = run(inputs, () -> execution.forward(inputs, sampleSeeds));
+        last = new Evaluation(shape, outputs.shapes(), execution.weights().content());
+        return outputs;
+    }
+
+    @Override
+    public NamedTensors predict(NamedTensors inputs) {
+        requireOpen();
+        return run(inputs, () -> execution.predict(inputs));
+    }
+
+    private NamedTensors run(NamedTensors inputs, Supplier<NamedTensors> pass) {
         last = null;
-        NamedTensors outputs;
         try {
-            outputs = execution.forward(inputs, sampleSeeds);
+            return pass.get();
         } catch (OutOfMemoryError e) {
             throw outOfMemory(inputs, e);
         }
-        last = new Evaluation(shape, outputs.shapes(), execution.weights().content());
-        return outputs;
     }
 
     private CodedException outOfMemory(NamedTensors inputs, OutOfMemoryError exhausted) {

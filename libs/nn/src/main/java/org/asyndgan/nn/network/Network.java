@@ -33,6 +33,15 @@ public interface Network extends AutoCloseable {
         return forward(NamedTensors.of(only(inputNames()), input), sampleSeeds).get(only(outputNames()));
     }
 
+    /** Like {@link #forward} without dropout, but no backward pass may follow. It needs a fraction of the memory. */
+    default NamedTensors predict(NamedTensors inputs) {
+        return forward(inputs);
+    }
+
+    default FloatTensor predict(FloatTensor input) {
+        return predict(NamedTensors.of(only(inputNames()), input)).get(only(outputNames()));
+    }
+
     /** Computes ∂L/∂input from ∂L/∂output of the last forward pass. Does not change the parameter gradients. */
     FloatTensor inputGradient(String input, NamedTensors outputGradients);
 
