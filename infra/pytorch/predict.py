@@ -109,7 +109,7 @@ def smooth_curve(low: float, high: float, is_ct: bool) -> tuple[np.ndarray, np.n
     first, last = np.arcsinh((ends - centre) / scale)
     steps = np.linspace(first, last, 513)
     units = centre + scale * np.sinh(steps)
-    curve = steps + is_ct * np.arcsinh((units + 1000) / 200) / 3
+    curve = steps + is_ct * (np.arcsinh((units + 1000) / 200) / 3 + np.maximum(units, 0) / 700)
     return units, np.interp(curve, curve[[0, -1]], [-1, 1])
 
 

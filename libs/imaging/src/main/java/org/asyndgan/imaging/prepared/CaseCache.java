@@ -48,7 +48,7 @@ import tools.jackson.core.JacksonException;
 public final class CaseCache {
 
     /** Raise it with any change to how cases are read, surveyed, prepared or stored. */
-    private static final int FORMAT = 16;
+    private static final int FORMAT = 17;
 
     /** Disk space that is left for snapshots and the audit log. */
     private static final long RESERVE_BYTES = 512L << 20;

@@ -15,7 +15,10 @@ public enum IntensityMapping {
     /**
      * A value v with a unit becomes asinh((v − centre) / scale), stretched to [-1, 1]. The scale is a quarter of the width of
      * the channel's window or range, so the curve is about linear there, and logarithmic beyond. An error of the generator is
-     * then a small fraction of the value, also in bone and hot lesions. CT adds asinh((v + 1000) / 200) / 3, for the lungs.
+     * then a small fraction of the value, also in hot lesions.
+     *
+     * <p>CT adds asinh((v + 1000) / 200) / 3 for the lungs, and max(v, 0) / 700 for bone. Bone's values spread evenly around
+     * their median, so on a logarithmic scale the generator's errors would make its brightest parts far too bright.
      *
      * <p>Colour pictures get no window of their own, which would strengthen their colours.
      */
@@ -35,6 +38,7 @@ public enum IntensityMapping {
     private static final int SEGMENTS = 512;
     private static final double LUNG_SCALE = 200;
     private static final double LUNG_WEIGHT = 1.0 / 3;
+    private static final double BONE_SCALE = 700;
 
     /** Computes a channel's curve, so keep the result for all its pixels. */
     public IntensityCurve of(Modality channel) {
@@ -75,7 +79,7 @@ public enum IntensityMapping {
         units[SEGMENTS] = highest;
 
         DoubleUnaryOperator curve =
-                value -> asinh((value - centre) / scale) + (isCt ? LUNG_WEIGHT * asinh((value - AIR) / LUNG_SCALE) : 0);
+                value -> asinh((value - centre) / scale) + (isCt ? lungAndBone(value) : 0);
         double bottom = curve.applyAsDouble(lowest);
         double top = curve.applyAsDouble(highest);
         return new IntensityCurve(
@@ -85,6 +89,10 @@ public enum IntensityMapping {
                         .map(value -> 2 * (value - bottom) / (top - bottom) - 1)
                         .toArray(),
                 isCt);
+    }
+
+    private static double lungAndBone(double hounsfield) {
+        return LUNG_WEIGHT * asinh((hounsfield - AIR) / LUNG_SCALE) + Math.max(0, hounsfield) / BONE_SCALE;
     }
 
     private static double asinh(double value) {

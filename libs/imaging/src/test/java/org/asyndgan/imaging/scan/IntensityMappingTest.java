@@ -29,7 +29,7 @@ class IntensityMappingTest {
     private Path folder;
 
     @ParameterizedTest
-    @CsvSource({"-3024, -1", "NaN, -1", "-1000, -1", "40, -0.0846", "600, 0.5300", "3000, 1", "9000, 1"})
+    @CsvSource({"-3024, -1", "NaN, -1", "-1000, -1", "40, -0.3861", "600, 0.1467", "3000, 1", "9000, 1"})
     void theSmoothCurveNeverChanges(double hounsfield, float expected) {
         assertThat(SMOOTH.of(Modality.parse("CT")).normalized(hounsfield)).isCloseTo(expected, within(2e-4f));
     }
@@ -45,11 +45,11 @@ class IntensityMappingTest {
 
     @ParameterizedTest
     @CsvSource({
-        "CT, -850, 15",
-        "CT, 40, 4",
-        "CT, 600, 18",
-        "CT, 1500, 45",
-        "CT:0..80, 40, 1",
+        "CT, -850, 21",
+        "CT, 40, 5",
+        "CT, 600, 16",
+        "CT, 1500, 24",
+        "CT:0..80, 40, 1.5",
         "PET:0..5, 1, 0.03",
         "PET:0..5, 40, 0.7",
         "QSM:fixed:-0.2..0.2, 0, 0.003"
