@@ -65,12 +65,11 @@ class SiteProfilesTest {
         assertThat(inspect().replaceAll(" +", " "))
                 .contains(
                         "Profile a b",
-                        "field of view 320 mm 320 mm",
+                        "field of view up to 320 mm 320 mm",
                         "class 1 6 patients 6 patients",
                         "size, width 100, 100 mm 100, 100 mm",
                         "from left, top 69, 50 % 69, 50 %",
-                        "to 1 0.26 0.26",
-                        "What to expect from 6 training patients per site")
+                        "to 1 0.26 0.26")
                 .doesNotContain("differs");
     }
 

@@ -25,7 +25,6 @@ import org.asyndgan.imaging.layout.Structures;
 import org.asyndgan.imaging.patients.Split;
 import org.asyndgan.imaging.problem.Warning;
 import org.asyndgan.protocol.RunSettings;
-import org.asyndgan.runs.plan.Expectation;
 import org.asyndgan.runs.plan.MaskRehearsal;
 import org.asyndgan.runs.plan.Preset;
 import org.asyndgan.runs.plan.RunPlanner;
@@ -112,9 +111,6 @@ public final class InspectCommand implements Callable<Integer> {
         if (profile == null && run.draftSteps() > 0 && RunPlanner.denoisers(run, summary.profile()) == 0) {
             out.println(
                     "No site here has enough training patients for a denoiser, so a run on this data alone needs --preset paper.");
-        }
-        if (RunPlanner.denoisers(run, summary.profile()) > 0) {
-            out.println(Expectation.describe(summary.profile()));
         }
         if (!run.generator().realMasks() && summary.cases(Split.TRAIN) > 0) {
             MaskRehearsal.inspect(folder.trainingSites(), summary, run, trainArguments(serious), out);

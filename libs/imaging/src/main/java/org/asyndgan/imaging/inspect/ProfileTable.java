@@ -44,7 +44,7 @@ public final class ProfileTable {
             row("  pixel spacing", grids.stream().map(grid -> grid.format(grid.pixelSpacing())));
             row("  slice spacing", grids.stream().map(grid -> grid.format(grid.sliceSpacing())));
         }
-        row("  field of view", grids.stream().map(grid -> grid.format(grid.fieldOfView())));
+        row("  field of view up to", grids.stream().map(grid -> grid.format(grid.fieldOfView())));
         row(
                 "  channels",
                 sites.stream()
