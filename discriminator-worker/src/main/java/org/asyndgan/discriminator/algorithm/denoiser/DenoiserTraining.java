@@ -148,7 +148,10 @@ public final class DenoiserTraining implements AutoCloseable {
                 .with(MEANS, trained.means().values()::toArray)
                 .with(RECONSTRUCTIONS, images::toArray);
         finish(trained, saved.hasMemorised());
-        if (!snapshots.replace(maxSteps() + 1, snapshot) && passed().isPresent()) {
+        if (snapshots.replace(maxSteps() + 1, snapshot)) {
+            // The others are large, and hold weights that may have memorised patients.
+            snapshots.keepOnlyLatest();
+        } else if (passed().isPresent()) {
             verdict = Optional.of(DenoiserVerdict.NOT_SAVED);
         }
     }

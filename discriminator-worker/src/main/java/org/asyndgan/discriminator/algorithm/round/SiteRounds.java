@@ -97,6 +97,7 @@ public final class SiteRounds implements AutoCloseable {
     private void trainOwn(SegmentationTraining uNet) {
         if (uNet.isFinished()) {
             models.saveOwn(uNet);
+            ownSnapshots.keepOnlyLatest();
             uNet.close();
             own = Optional.empty();
         } else {
@@ -135,6 +136,7 @@ public final class SiteRounds implements AutoCloseable {
                     .with(models.compare(network.medians())));
         } else if (round == run.finalRound()) {
             send(RoundReply.confirming(network, models.keepFinal(network)));
+            tuningSnapshots.keepOnlyLatest();
         } else if (tuning.isEmpty()) {
             send(RoundReply.empty(round, network.revision()));
         } else if (replies.lastRound() < round - 1) {

@@ -1,4 +1,6 @@
 package org.asyndgan.discriminator.algorithm.denoiser;
+import org.asyndgan.runtime.checkpoint.TrainingIdentity;
+import org.asyndgan.runtime.checkpoint.SnapshotFolder;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.asyndgan.discriminator.algorithm.denoiser.SmallSite.ONE_STEP;
@@ -291,6 +293,22 @@ class DenoiserTrainingTest {
             assertThat(restarted.isDone()).isTrue();
             assertThat(restarted.passed()).hasValue(undisturbed);
         }
+    }
+
+    @Test
+    void leavesOnlyItsResultOnTheDisk(@TempDir Path folder) {
+        DenoiserPlan plan = plan(RUN.with("draft.siteSteps", 2), patients(16));
+        var store = new SnapshotFolder(folder, TrainingIdentity.of(plan.run(), "site"), _ -> {});
+        var schedule = new SnapshotSchedule(store, () -> 0, new SnapshotSchedule.Observer() {});
+
+        try (var training = DenoiserTraining.open(plan, schedule, /* mayTrain= */ true)) {
+            training.advance();
+            assertThat(folder.toFile().list()).containsExactly("snapshot-000000000001.safetensors");
+            finish(training);
+        }
+
+        assertThat(folder.toFile().list()).containsExactly("snapshot-000000000003.safetensors");
+        assertThat(DenoiserTraining.open(plan, schedule, /* mayTrain= */ false).passed()).isPresent();
     }
 
     @Test

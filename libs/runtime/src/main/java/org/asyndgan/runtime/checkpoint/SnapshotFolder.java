@@ -98,12 +98,17 @@ public final class SnapshotFolder implements SnapshotStore {
                             + "); earlier ones are untouched. Free space or fix the folder's permissions.",
                     e);
         }
-        removeOldest();
+        keepLatest(KEPT);
     }
 
-    private void removeOldest() {
+    @Override
+    public void keepOnlyLatest() {
+        keepLatest(1);
+    }
+
+    private void keepLatest(int count) {
         try {
-            for (Path old : latestFirst(folder).stream().skip(KEPT).toList()) {
+            for (Path old : latestFirst(folder).stream().skip(count).toList()) {
                 Files.deleteIfExists(old);
             }
             AtomicFile.removeUnfinished(folder);

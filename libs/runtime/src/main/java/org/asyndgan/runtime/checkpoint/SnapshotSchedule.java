@@ -67,6 +67,11 @@ public final class SnapshotSchedule {
         return savedStep == step;
     }
 
+    /** See {@link SnapshotStore#keepOnlyLatest}. */
+    public void keepOnlyLatest() {
+        store.keepOnlyLatest();
+    }
+
     private void beginInterval() {
         dueNanos = nanoTime.getAsLong() + INTERVAL.toNanos();
     }

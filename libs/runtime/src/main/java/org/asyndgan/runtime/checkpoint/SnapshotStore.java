@@ -24,6 +24,9 @@ public interface SnapshotStore {
      */
     void save(long step, Snapshot<?> snapshot);
 
+    /** Removes all snapshots but the latest, once the training that they could resume has ended. */
+    default void keepOnlyLatest() {}
+
     /**
      * Reads the latest snapshot that is not damaged.
      *
