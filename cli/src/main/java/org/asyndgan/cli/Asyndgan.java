@@ -55,6 +55,7 @@ public final class Asyndgan implements Runnable {
     public static void exitAfter(Supplier<CommandLine> command, String... arguments) {
         // Keeps case conversion in libraries independent of the user's locale (the Turkish dotless i).
         Locale.setDefault(Locale.ROOT);
+        HeapLimit.start();
         System.exit(run(command, arguments));
     }
 

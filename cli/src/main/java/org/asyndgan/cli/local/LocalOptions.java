@@ -129,7 +129,9 @@ final class LocalOptions {
             Engine.useThreads(ComputeThreads.settle(
                     folder, threads, Threads.available(), images.sites().size(), screen::note));
             if (!resume && !isDemo) {
-                screen.note(new RunCost(folder.run(), images.summary().profile()).describe());
+                new RunCost(folder.run(), images.summary().profile())
+                        .describe(local.scoring().baselines(images.siteNames()).size())
+                        .forEach(screen::note);
             }
             prepare(images, folder, screen);
             LogFile.at(folder.log("command"));

@@ -1,6 +1,4 @@
 package org.asyndgan.discriminator.algorithm.denoiser;
-import org.asyndgan.runtime.checkpoint.TrainingIdentity;
-import org.asyndgan.runtime.checkpoint.SnapshotFolder;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.asyndgan.discriminator.algorithm.denoiser.SmallSite.ONE_STEP;
@@ -44,7 +42,9 @@ import org.asyndgan.nn.diffusion.Diffusion;
 import org.asyndgan.nn.diffusion.PretrainedWeights;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.runtime.checkpoint.Snapshot;
+import org.asyndgan.runtime.checkpoint.SnapshotFolder;
 import org.asyndgan.runtime.checkpoint.SnapshotSchedule;
+import org.asyndgan.runtime.checkpoint.TrainingIdentity;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -308,7 +308,8 @@ class DenoiserTrainingTest {
         }
 
         assertThat(folder.toFile().list()).containsExactly("snapshot-000000000003.safetensors");
-        assertThat(DenoiserTraining.open(plan, schedule, /* mayTrain= */ false).passed()).isPresent();
+        assertThat(DenoiserTraining.open(plan, schedule, /* mayTrain= */ false).passed())
+                .isPresent();
     }
 
     @Test

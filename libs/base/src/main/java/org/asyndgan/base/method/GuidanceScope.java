@@ -7,7 +7,6 @@ package org.asyndgan.base.method;
 public enum GuidanceScope {
     ALL_LEVELS,
 
-
     /** Up to that level everywhere, and above it only away from the labels. */
     SPARING_LABELS;
 

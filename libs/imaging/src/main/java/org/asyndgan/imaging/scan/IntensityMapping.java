@@ -78,8 +78,7 @@ public enum IntensityMapping {
         units[0] = lowest;
         units[SEGMENTS] = highest;
 
-        DoubleUnaryOperator curve =
-                value -> asinh((value - centre) / scale) + (isCt ? lungAndBone(value) : 0);
+        DoubleUnaryOperator curve = value -> asinh((value - centre) / scale) + (isCt ? lungAndBone(value) : 0);
         double bottom = curve.applyAsDouble(lowest);
         double top = curve.applyAsDouble(highest);
         return new IntensityCurve(

@@ -7,7 +7,6 @@ import org.asyndgan.base.FloatTensor;
 import org.asyndgan.nn.backend.BoundGraph;
 import org.asyndgan.nn.backend.Weights;
 import org.asyndgan.nn.device.DeviceExecution;
-import org.asyndgan.nn.device.DeviceTraining;
 import org.asyndgan.nn.graph.Graph;
 import org.asyndgan.nn.graph.NamedTensors;
 import org.asyndgan.nn.kernel.Workspace;

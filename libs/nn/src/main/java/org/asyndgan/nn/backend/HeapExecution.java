@@ -1,5 +1,4 @@
 package org.asyndgan.nn.backend;
-import org.asyndgan.nn.kernel.Workspace;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -9,6 +8,7 @@ import org.asyndgan.nn.backend.BoundShape.Bound;
 import org.asyndgan.nn.graph.Graph;
 import org.asyndgan.nn.graph.NamedTensors;
 import org.asyndgan.nn.kernel.ParameterVector;
+import org.asyndgan.nn.kernel.Workspace;
 import org.asyndgan.nn.layer.BatchShape;
 
 /** Runs a network on the nd4j backend. Caches buffers per input shape, and copies inputs and outputs. */
@@ -40,7 +40,9 @@ final class HeapExecution implements Execution {
     @Override
     public NamedTensors predict(NamedTensors inputs) {
         vector.publish();
-        return next(new Use(graph.shapeOf(inputs), /* hasBackward= */ false)).graph().forward(inputs, new long[0]);
+        return next(new Use(graph.shapeOf(inputs), /* hasBackward= */ false))
+                .graph()
+                .forward(inputs, new long[0]);
     }
 
     private Bound next(Use use) {
@@ -59,7 +61,8 @@ final class HeapExecution implements Execution {
         if (bound.size() >= SHAPES_KEPT) {
             closeEldest();
         }
-        BoundShape created = new BoundShape(graph, use.shape(), use.hasBackward() ? new Workspace() : Workspace.forwardOnly());
+        BoundShape created =
+                new BoundShape(graph, use.shape(), use.hasBackward() ? new Workspace() : Workspace.forwardOnly());
         bound.put(use, created);
         return created;
     }

@@ -5,7 +5,6 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.nn.device.DeviceTraining;
-import org.asyndgan.nn.graph.NamedTensors;
 import org.asyndgan.nn.loss.Loss;
 import org.asyndgan.nn.network.Network;
 import org.asyndgan.nn.network.Parameters;

@@ -1,9 +1,9 @@
 package org.asyndgan.nn.kernel;
-import java.util.Optional;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.asyndgan.nn.kernel.ConvolutionShape.Pair;

@@ -1,5 +1,4 @@
 package org.asyndgan.nn.kernel;
-import java.util.Set;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -8,6 +7,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 

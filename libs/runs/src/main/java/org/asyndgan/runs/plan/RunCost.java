@@ -1,6 +1,9 @@
 package org.asyndgan.runs.plan;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
 import org.asyndgan.base.DiskSpace;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FloatTensor;
@@ -35,24 +38,42 @@ public record RunCost(RunSettings run, DataProfile data) {
                 + (isCut ? ". That is the default limit" : "") + "; choose another size with --generator-samples";
     }
 
-    /** Measures this machine for a few seconds, with the threads that the engine is set to, and returns the cost in one line. */
-    public String describe() {
-        return "On this machine the run takes " + WorkTime.describe(seconds()) + ", with about "
-                + gibibytes(memoryBytes()) + " of memory and " + gibibytes(diskBytes()) + " of disk space.";
+    /**
+     * Measures this machine for a few seconds, with the threads that the engine is set to. Returns the cost, and which flags lower it.
+     *
+     * @param baselines the number of U-Nets on real images
+     */
+    public List<String> describe(int baselines) {
+        List<Part> parts = parts(baselines);
+        double seconds = parts.stream().mapToDouble(Part::seconds).sum();
+        List<String> lines = new ArrayList<>();
+        lines.add("On this machine the run takes " + WorkTime.describe(seconds) + ", with about "
+                + gibibytes(memoryBytes()) + " of memory and " + gibibytes(diskBytes()) + " of disk space."
+                + " These flags shorten its parts, but fewer steps or images can lower the quality:");
+        parts.stream().filter(part -> part.seconds() > 0).forEach(part -> lines.add(part.line(seconds)));
+        return lines;
     }
 
-    private double seconds() {
+    private List<Part> parts(int baselines) {
         var time = new WorkTime(run);
-        long uNetSteps = run.segmentation().steps();
-        double shared =
-                RunPlanner.denoiserSteps(run, data).mapToDouble(time::denoiser).sum()
-                        + time.images(samples())
-                        + time.uNet(
-                                run.hasRounds()
-                                        ? RoundSchedule.totalSteps(run, data.trainingSites())
-                                                + data.trainingSites() * uNetSteps
-                                        : uNetSteps);
-        return time.generator() + shared / Engine.networksAtOnce();
+        int atOnce = Engine.networksAtOnce();
+        double denoisers =
+                RunPlanner.denoiserSteps(run, data).mapToDouble(time::denoiser).sum();
+        long steps = run.segmentation().steps();
+        long ofRounds = run.hasRounds()
+                ? data.trainingSites() * (steps + RoundSchedule.of(run).steps())
+                : 0;
+        return List.of(
+                new Part("the denoisers", denoisers / atOnce, "--draft-site-steps N"),
+                // With a core to spare, the sites answer while the centre learns.
+                new Part(
+                        "the generator",
+                        time.generator() + (atOnce == 1 ? time.answers() : 0),
+                        run.draftSteps() > 0 ? "--draft-steps N" : "--steps N"),
+                new Part("the images", time.images(samples()) / atOnce, "--generator-samples N"),
+                new Part("the baselines", time.uNet(baselines * steps) / atOnce, "--no-baselines"),
+                new Part("the U-Net", time.uNet(steps), "--segmentation-steps N"),
+                new Part("the rounds", time.uNet(ofRounds) / atOnce, "--segmentation-rounds 0"));
     }
 
     private long memoryBytes() {
@@ -86,5 +107,11 @@ public record RunCost(RunSettings run, DataProfile data) {
 
     private static String gibibytes(long bytes) {
         return (long) Math.ceil(bytes / 0x1p30) + " GiB";
+    }
+
+    private record Part(String name, double seconds, String flag) {
+        String line(double totalSeconds) {
+            return String.format(Locale.ROOT, "  %-14s %3.0f %%  %s", name, 100 * seconds / totalSeconds, flag);
+        }
     }
 }

@@ -306,6 +306,17 @@ class RunPlannerTest {
     }
 
     @Test
+    void theEstimateNamesAFlagForEachPartThatTheRunHas() {
+        RunSettings withoutRounds = plan(Preset.PAPER, Map.of("segmentation.rounds", 0));
+
+        assertThat(String.join("\n", new RunCost(plan(Map.of()), nuclei).describe(1)))
+                .contains("--draft-site-steps", "--draft-steps", "--no-baselines", "--segmentation-rounds 0");
+        assertThat(String.join("\n", new RunCost(withoutRounds, nuclei).describe(0)))
+                .contains("--steps", "--generator-samples", "--segmentation-steps")
+                .doesNotContain("--draft", "--no-baselines", "--segmentation-rounds");
+    }
+
+    @Test
     void refusesARunWhoseDataSetCannotFitOnTheDisk(@TempDir Path runs) {
         RunSettings huge = plan(Map.of()).with(Map.of("generator.samples", 10_000_000, "image.size", 2048));
 
