@@ -69,7 +69,7 @@ final class BlockedConvolution implements ConvolutionKernel, AutoCloseable {
                     .with(dnnl.DNNL_ARG_BIAS, bias(workspace, operands, plan.bias))
                     .with(dnnl.DNNL_ARG_DST, y);
             storeOutput = reorder(operands.output(), y, false);
-            backward = workspace.hasBackward()
+            backward = operands.hasBackward()
                     ? Optional.of(new Backward(workspace, shape, plan, operands, x, y))
                     : Optional.empty();
         }

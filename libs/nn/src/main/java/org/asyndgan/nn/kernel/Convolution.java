@@ -22,7 +22,8 @@ public final class Convolution {
     /**
      * Binds a convolution. If the shape's kernel is k × 1 and the weight's is k × k, the columns are packed as channels.
      *
-     * @param keepsInput whether the input buffer stays valid until the backward pass
+     * @param keepsInput whether the input buffer stays valid until the backward pass. It does not for a transposed
+     *     convolution, whose forward pass is this one's backward pass
      */
     public Convolution(
             Workspace workspace,
@@ -39,7 +40,7 @@ public final class Convolution {
         long[] in = {shape.batch(), shape.inputs(), shape.height(), shape.width()};
         long[] out = {shape.batch(), shape.outputs(), shape.outputHeight(), shape.outputWidth()};
         this.input = keepsInput && workspace.hasBackward() ? workspace.array(in) : workspace.staging("input", in);
-        this.inputGradient = workspace.hasBackward() ? workspace.staging("inputGradient", in) : NativeArray.NONE;
+        this.inputGradient = workspace.hasBackward() || !keepsInput ? workspace.staging("inputGradient", in) : NativeArray.NONE;
         this.output = workspace.staging("output", out);
         this.kernel = workspace.isMeasuring() ? measured(workspace, shape) : kernel(workspace, shape, bias);
     }

@@ -24,5 +24,10 @@ interface ConvolutionKernel {
             Optional<INDArray> bias,
             NativeArray output,
             NativeArray inputGradient,
-            INDArray weightGradient) {}
+            INDArray weightGradient) {
+
+        boolean hasBackward() {
+            return !inputGradient.equals(NativeArray.NONE);
+        }
+    }
 }

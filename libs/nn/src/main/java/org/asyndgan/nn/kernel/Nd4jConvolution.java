@@ -46,7 +46,7 @@ final class Nd4jConvolution implements ConvolutionKernel {
                 operands.bias().map(b -> new INDArray[] {x, w, b}).orElseGet(() -> new INDArray[] {x, w}),
                 new INDArray[] {y},
                 arguments));
-        if (workspace.hasBackward()) {
+        if (operands.hasBackward()) {
             this.backward = workspace.own(new Operation(
                     "conv2d_bp",
                     new INDArray[] {x, w, y},
