@@ -40,7 +40,8 @@ public final class Convolution {
         long[] in = {shape.batch(), shape.inputs(), shape.height(), shape.width()};
         long[] out = {shape.batch(), shape.outputs(), shape.outputHeight(), shape.outputWidth()};
         this.input = keepsInput && workspace.hasBackward() ? workspace.array(in) : workspace.staging("input", in);
-        this.inputGradient = workspace.hasBackward() || !keepsInput ? workspace.staging("inputGradient", in) : NativeArray.NONE;
+        this.inputGradient =
+                workspace.hasBackward() || !keepsInput ? workspace.staging("inputGradient", in) : NativeArray.NONE;
         this.output = workspace.staging("output", out);
         this.kernel = workspace.isMeasuring() ? measured(workspace, shape) : kernel(workspace, shape, bias);
     }
