@@ -120,7 +120,7 @@ class SyntheticFolderTest {
         assertThat(last.plane()).isEqualTo(Plane.CORONAL);
         assertThat(List.of(last.rowSpacing(), last.columnSpacing(), last.sliceSpacing()))
                 .containsExactly(2.5, 2.5, 10.0);
-        // Level 128 is 0.0885 above the window's centre of 40 HU, where 0.0024 corresponds to about 1 HU.
+        // Level 128 is 0.39 above the window's centre of 40 HU, and the curve rises by that much up to 368 HU.
         assertThat(last.channels().get(0)[0]).startsWith(-1000, 368, 3000);
         assertThat(last.channels().get(1)[0]).containsOnly(1000);
         assertThat(last.labels(folder.path().resolve("labelsTr/" + name + ".nii.gz"), Map.of())
