@@ -1,11 +1,11 @@
 package org.asyndgan.nn.kernel;
 
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongSupplier;
 import java.util.stream.Stream;
+import org.asyndgan.nn.kernel.BlockedMaps.Use;
 import org.asyndgan.nn.kernel.ConvolutionShape.Pair;
 import org.asyndgan.nn.kernel.OneDnn.Call;
 import org.bytedeco.dnnl.IntMemoryMap;
@@ -24,7 +24,7 @@ import org.bytedeco.javacpp.PointerScope;
  *
  * <p>With AVX-512, 3 × 3 kernels of stride 1 use Winograd's F(4 × 4, 3 × 3) (Lavin and Gray 2016). It needs a quarter of the
  * multiplications but has about ten times the rounding error: at most 10⁻⁵ of a typical result. Other kernels use
- * direct convolution. Operands are reordered on each call, and channels are padded with zeros to whole blocks.
+ * direct convolution. Channels are padded with zeros to whole blocks.
  */
 final class BlockedConvolution implements ConvolutionKernel, AutoCloseable {
 
@@ -42,66 +42,56 @@ final class BlockedConvolution implements ConvolutionKernel, AutoCloseable {
     private static final Map<ConvolutionShape, Boolean> IS_VECTORISED = new ConcurrentHashMap<>();
 
     private final PointerScope scope;
-    private final Runnable loadInput;
+    private final Passes passes;
+    private final LongSupplier weightVersion;
+    private final BlockedMaps input;
+    private final BlockedMaps output;
     private final Call loadWeight;
     private final Call forward;
-    private final Runnable storeOutput;
     private final Optional<Backward> backward;
+    private long loadedVersion = -1;
 
+    /** @param weightVersion changes whenever the weights do */
     // PointerScope takes generic varargs. The scope owns oneDNN's objects; the workspace owns the arrays.
     @SuppressWarnings("unchecked")
-    BlockedConvolution(Workspace workspace, ConvolutionShape shape, Operands operands) {
+    BlockedConvolution(
+            Workspace workspace, ConvolutionShape shape, Weights weights, LongSupplier weightVersion, Passes passes) {
+        this.passes = passes;
+        this.weightVersion = weightVersion;
         try (var whileBuilding = new PointerScope(
                 memory.class, memory.desc.class, primitive.class, primitive_desc_base.class, IntMemoryMap.class)) {
             scope = whileBuilding.extend();
             var plan = new Plan(shape);
             String of = sharing(shape);
-            memory x = OneDnn.staging(workspace, "x" + of, plan.input);
+            memory x = passes == Passes.TRAINING
+                    ? OneDnn.array(workspace, plan.input)
+                    : OneDnn.staging(workspace, "x" + of, plan.input);
             memory y = OneDnn.staging(workspace, "y" + of, plan.output);
-            memory w = OneDnn.staging(workspace, "w" + of, plan.forward.weights_desc());
-            memory plainWeight = OneDnn.over(operands.weight(), plan.plainWeight);
-            loadInput = reorder(operands.input(), x, true);
-            loadWeight = OneDnn.reorder(plainWeight, plan.unpadded(w, LAYOUT.weight));
+            // A network that only predicts keeps its weights for many passes.
+            memory w = passes == Passes.FORWARD
+                    ? OneDnn.array(workspace, plan.forward.weights_desc())
+                    : OneDnn.staging(workspace, "w" + of, plan.forward.weights_desc());
+            input = new BlockedMaps(workspace, x, shape.ofInput(), BLOCK, Use.LOAD);
+            output = new BlockedMaps(
+                    workspace, y, shape.ofOutput(), BLOCK, passes == Passes.FORWARD ? Use.STORE : Use.LOAD_AND_STORE);
+            loadWeight =
+                    OneDnn.reorder(OneDnn.over(weights.weight(), plan.plainWeight), plan.unpadded(w, LAYOUT.weight));
             forward = new Call(new convolution_forward(plan.forward))
                     .withScratchpad(workspace, plan.forward)
                     .with(dnnl.DNNL_ARG_SRC, x)
                     .with(dnnl.DNNL_ARG_WEIGHTS, w)
-                    .with(dnnl.DNNL_ARG_BIAS, bias(workspace, operands, plan.bias))
+                    .with(dnnl.DNNL_ARG_BIAS, bias(workspace, weights, plan.bias))
                     .with(dnnl.DNNL_ARG_DST, y);
-            storeOutput = reorder(operands.output(), y, false);
-            backward = operands.hasBackward()
-                    ? Optional.of(new Backward(workspace, shape, plan, operands, x, y))
-                    : Optional.empty();
+            backward = passes == Passes.FORWARD
+                    ? Optional.empty()
+                    : Optional.of(new Backward(workspace, shape, plan, weights, x, y));
         }
     }
 
-    /**
-     * Copies maps into the blocked layout, or out of it. The whole blocks and the remaining channels are copied
-     * separately, because oneDNN's fast code does not handle padding.
-     */
-    private static Runnable reorder(NativeArray maps, memory blocked, boolean isLoad) {
-        long[] shape = maps.array().shape();
-        long plane = shape[2] * shape[3];
-        long whole = shape[1] / BLOCK * BLOCK;
-        long[] plainStrides = {shape[1] * plane, BLOCK * plane, plane, 1};
-        long[] blockedStrides = {padded((int) shape[1]) * plane, BLOCK * plane, 1, BLOCK};
-        List<Call> calls = new ArrayList<>();
-        for (long[] part : new long[][] {{0, whole / BLOCK, BLOCK}, {whole, 1, shape[1] - whole}}) {
-            if (part[1] * part[2] > 0) {
-                long[] sizes = {shape[0], part[1], part[2], plane};
-                memory one = OneDnn.strided(maps.array().data().addressPointer(), part[0] * plane, sizes, plainStrides);
-                memory other = OneDnn.strided(blocked.get_data_handle(), part[0] * plane, sizes, blockedStrides);
-                calls.add(isLoad ? OneDnn.reorder(one, other) : OneDnn.reorder(other, one));
-            }
-        }
-        return () -> calls.forEach(Call::run);
-    }
-
-    private static memory bias(Workspace workspace, Operands operands, memory.desc description) {
-        return operands.bias()
+    private static memory bias(Workspace workspace, Weights weights, memory.desc description) {
+        return weights.bias()
                 .map(bias -> OneDnn.over(bias, description))
-                .orElseGet(() -> OneDnn.over(
-                        workspace.array(description.get_size() / Float.BYTES).array(), description));
+                .orElseGet(() -> OneDnn.array(workspace, description));
     }
 
     /** Whether this kernel is preferred for a shape. The rule is fixed, not auto-tuned, to keep runs reproducible. */
@@ -141,11 +131,15 @@ final class BlockedConvolution implements ConvolutionKernel, AutoCloseable {
     }
 
     /** Adds this kernel's buffers, excluding weights, to a memory estimate. */
-    static void measure(Workspace workspace, ConvolutionShape shape) {
+    static void measure(Workspace workspace, ConvolutionShape shape, Passes passes) {
         long input = shape.batch() * padded(shape.inputs()) * shape.height() * shape.width();
         long output = shape.batch() * padded(shape.outputs()) * shape.outputHeight() * shape.outputWidth();
-        workspace.staging("x" + sharing(shape), input);
-        workspace.staging("dx" + sharing(shape), input);
+        var _ = passes == Passes.TRAINING ? workspace.array(input) : workspace.staging("x" + sharing(shape), input);
+        if (passes != Passes.FORWARD) {
+            workspace.staging("dx" + sharing(shape), input);
+        }
+        BlockedMaps.buffer(workspace, shape.ofInput());
+        BlockedMaps.buffer(workspace, shape.ofOutput());
         workspace.staging("y" + sharing(shape), output);
         if (suitsWinograd(shape)) {
             int side = TILE + shape.kernel().down() - 1;
@@ -170,12 +164,28 @@ final class BlockedConvolution implements ConvolutionKernel, AutoCloseable {
     }
 
     @Override
+    public NativeMaps input() {
+        return input;
+    }
+
+    @Override
+    public NativeMaps output() {
+        return output;
+    }
+
+    @Override
+    public NativeMaps inputGradient() {
+        return backward.orElseThrow().inputGradient;
+    }
+
+    @Override
     public void forward() {
         NativeLibrary.ops();
-        loadInput.run();
-        loadWeight.run();
+        if (passes != Passes.FORWARD || loadedVersion != weightVersion.getAsLong()) {
+            loadWeight.run();
+            loadedVersion = weightVersion.getAsLong();
+        }
         forward.run();
-        storeOutput.run();
     }
 
     @Override
@@ -190,48 +200,43 @@ final class BlockedConvolution implements ConvolutionKernel, AutoCloseable {
     }
 
     /** The calls of the backward pass, which share the blocked input x and output y with the forward pass. */
-    private final class Backward {
-        private final Runnable loadOutputGradient;
+    private static final class Backward {
+        private final BlockedMaps inputGradient;
         private final Call loadWeightBackward;
         private final Call backwardInput;
-        private final Runnable storeInputGradient;
         private final Call backwardWeight;
         private final Call storeWeightGradient;
 
-        Backward(Workspace workspace, ConvolutionShape shape, Plan plan, Operands operands, memory x, memory y) {
+        Backward(Workspace workspace, ConvolutionShape shape, Plan plan, Weights weights, memory x, memory y) {
             String of = sharing(shape);
             memory dx = OneDnn.staging(workspace, "dx" + of, plan.input);
             memory w = OneDnn.staging(workspace, "wBackward" + of, plan.backwardInput.weights_desc());
             memory dw = OneDnn.staging(workspace, "dw" + of, plan.backwardWeight.diff_weights_desc());
-            loadOutputGradient = reorder(operands.output(), y, true);
+            inputGradient = new BlockedMaps(workspace, dx, shape.ofInput(), BLOCK, Use.STORE);
             loadWeightBackward = OneDnn.reorder(
-                    OneDnn.over(operands.weight(), plan.plainWeight), plan.unpadded(w, LAYOUT.backwardWeight));
+                    OneDnn.over(weights.weight(), plan.plainWeight), plan.unpadded(w, LAYOUT.backwardWeight));
             backwardInput = new Call(new convolution_backward_data(plan.backwardInput))
                     .withScratchpad(workspace, plan.backwardInput)
                     .with(dnnl.DNNL_ARG_DIFF_DST, y)
                     .with(dnnl.DNNL_ARG_WEIGHTS, w)
                     .with(dnnl.DNNL_ARG_DIFF_SRC, dx);
-            storeInputGradient = reorder(operands.inputGradient(), dx, false);
             backwardWeight = new Call(new convolution_backward_weights(plan.backwardWeight))
                     .withScratchpad(workspace, plan.backwardWeight)
                     .with(dnnl.DNNL_ARG_SRC, x)
                     .with(dnnl.DNNL_ARG_DIFF_DST, y)
                     .with(dnnl.DNNL_ARG_DIFF_WEIGHTS, dw);
-            storeWeightGradient = OneDnn.reorder(
-                    plan.unpadded(dw, LAYOUT.weight), OneDnn.over(operands.weightGradient(), plan.plainWeight));
+            storeWeightGradient =
+                    OneDnn.reorder(plan.unpadded(dw, LAYOUT.weight), OneDnn.over(weights.gradient(), plan.plainWeight));
         }
 
         void run(boolean wantsInput, boolean wantsWeight) {
-            loadOutputGradient.run();
             if (wantsWeight) {
-                loadInput.run();
                 backwardWeight.run();
                 storeWeightGradient.run();
             }
             if (wantsInput) {
                 loadWeightBackward.run();
                 backwardInput.run();
-                storeInputGradient.run();
             }
         }
     }
@@ -271,8 +276,7 @@ final class BlockedConvolution implements ConvolutionKernel, AutoCloseable {
         private final long[] padding;
 
         Plan(ConvolutionShape shape) {
-            long[] x = {shape.batch(), shape.inputs(), shape.height(), shape.width()};
-            long[] y = {shape.batch(), shape.outputs(), shape.outputHeight(), shape.outputWidth()};
+            long[] x = shape.ofInput();
             Pair kernel = shape.kernel();
             long[] w = {shape.outputs(), shape.inputs(), kernel.down(), kernel.across()};
             stride = new long[] {shape.stride().down(), shape.stride().across()};
@@ -284,7 +288,7 @@ final class BlockedConvolution implements ConvolutionKernel, AutoCloseable {
             x[1] = Math.max(BLOCK, shape.inputs());
             w[1] = x[1];
             input = OneDnn.describe(LAYOUT.maps, x);
-            output = OneDnn.describe(LAYOUT.maps, y);
+            output = OneDnn.describe(LAYOUT.maps, shape.ofOutput());
             bias = OneDnn.describe(format_tag.x, shape.outputs());
             anyWeight = OneDnn.describe(format_tag.any, w);
             int ofMaps = suitsWinograd(shape) && tiles(shape) >= MIN_TILES

@@ -1,29 +1,26 @@
 package org.asyndgan.nn.kernel;
 
 import java.util.Optional;
+import org.asyndgan.nn.kernel.ConvolutionKernel.Passes;
 import org.nd4j.linalg.api.ndarray.INDArray;
 
 /**
  * A convolution bound to one shape. Computes y = x ⋆ w + bias, and the gradients ∂L/∂x and ∂L/∂w from ∂L/∂y.
  *
- * <p>Operands are {@link NativeArray}s, which the caller copies from and to feature maps. The output and its
- * gradient share one buffer. Weights are [kH, kW, in, out] and maps [B, C, H, W], the layouts for which oneDNN is fast.
+ * <p>Operands are {@link NativeMaps}, which the caller copies from and to feature maps. The output and its
+ * gradient share one buffer. Weights are [kH, kW, in, out], the layout for which oneDNN is fast.
  */
 public final class Convolution {
 
     private final ParameterVector parameters;
     private final Parameter weight;
     private final Optional<ColumnsAsChannelsWeight> packed;
-    private final NativeArray input;
-    private final NativeArray inputGradient;
-    private final NativeArray output;
     private final ConvolutionKernel kernel;
 
     /**
      * Binds a convolution. If the shape's kernel is k × 1 and the weight's is k × k, the columns are packed as channels.
      *
-     * @param keepsInput whether the input buffer stays valid until the backward pass. It does not for a transposed
-     *     convolution, whose forward pass is this one's backward pass
+     * @param isTransposed whether the layer's forward pass is this convolution's backward pass
      */
     public Convolution(
             Workspace workspace,
@@ -31,53 +28,49 @@ public final class Convolution {
             ParameterVector parameters,
             Parameter weight,
             Optional<Parameter> bias,
-            boolean keepsInput) {
+            boolean isTransposed) {
         this.parameters = parameters;
         this.weight = weight;
         this.packed = shape.kernel().across() < weight.shape().get(1)
                 ? Optional.of(new ColumnsAsChannelsWeight(workspace, parameters, weight, shape))
                 : Optional.empty();
-        long[] in = {shape.batch(), shape.inputs(), shape.height(), shape.width()};
-        long[] out = {shape.batch(), shape.outputs(), shape.outputHeight(), shape.outputWidth()};
-        this.input = keepsInput && workspace.hasBackward() ? workspace.array(in) : workspace.staging("input", in);
-        this.inputGradient =
-                workspace.hasBackward() || !keepsInput ? workspace.staging("inputGradient", in) : NativeArray.NONE;
-        this.output = workspace.staging("output", out);
-        this.kernel = workspace.isMeasuring() ? measured(workspace, shape) : kernel(workspace, shape, bias);
+        Passes passes = isTransposed ? Passes.ADJOINT : workspace.hasBackward() ? Passes.TRAINING : Passes.FORWARD;
+        this.kernel =
+                workspace.isMeasuring() ? measured(workspace, shape, passes) : kernel(workspace, shape, bias, passes);
     }
 
-    private ConvolutionKernel kernel(Workspace workspace, ConvolutionShape shape, Optional<Parameter> bias) {
+    private ConvolutionKernel kernel(
+            Workspace workspace, ConvolutionShape shape, Optional<Parameter> bias, Passes passes) {
         INDArray w = packed.map(ColumnsAsChannelsWeight::value).orElseGet(() -> parameters.nativeValue(weight));
         INDArray dw = packed.map(ColumnsAsChannelsWeight::gradient).orElseGet(() -> parameters.nativeGradient(weight));
-        var operands =
-                new ConvolutionKernel.Operands(input, w, bias.map(parameters::nativeValue), output, inputGradient, dw);
+        var weights = new ConvolutionKernel.Weights(w, bias.map(parameters::nativeValue), dw);
         return BlockedConvolution.fits(shape) && !NativeLibrary.isOnGpu() && BlockedConvolution.isVectorised(shape)
-                ? workspace.own(new BlockedConvolution(workspace, shape, operands))
-                : new Nd4jConvolution(workspace, shape, parameters, weight, packed.isPresent(), operands);
+                ? workspace.own(new BlockedConvolution(workspace, shape, weights, parameters::version, passes))
+                : new Nd4jConvolution(workspace, shape, parameters, weight, packed.isPresent(), weights, passes);
     }
 
-    private ConvolutionKernel measured(Workspace workspace, ConvolutionShape shape) {
+    private ConvolutionKernel measured(Workspace workspace, ConvolutionShape shape, Passes passes) {
         if (BlockedConvolution.fits(shape)) {
-            BlockedConvolution.measure(workspace, shape);
+            BlockedConvolution.measure(workspace, shape, passes);
         } else {
-            Nd4jConvolution.measure(workspace, shape, packed.isPresent());
+            Nd4jConvolution.measure(workspace, shape, packed.isPresent(), passes);
         }
         return null;
     }
 
     /** The operand x. */
-    public NativeArray input() {
-        return input;
+    public NativeMaps input() {
+        return kernel.input();
     }
 
     /** The result y of the forward pass, and the operand ∂L/∂y of the backward pass. */
-    public NativeArray output() {
-        return output;
+    public NativeMaps output() {
+        return kernel.output();
     }
 
     /** The result ∂L/∂x. */
-    public NativeArray inputGradient() {
-        return inputGradient;
+    public NativeMaps inputGradient() {
+        return kernel.inputGradient();
     }
 
     /** Computes y from x. */

@@ -6,6 +6,15 @@ import org.nd4j.linalg.api.ndarray.INDArray;
 /** An implementation of convolution on native operands. */
 interface ConvolutionKernel {
 
+    /** The operand x. */
+    NativeMaps input();
+
+    /** The result y of the forward pass, and the operand ∂L/∂y of the backward pass. */
+    NativeMaps output();
+
+    /** The result ∂L/∂x. */
+    NativeMaps inputGradient();
+
     /** Computes y from x. */
     void forward();
 
@@ -13,21 +22,18 @@ interface ConvolutionKernel {
     void backward(boolean wantsInput, boolean wantsWeight);
 
     /**
-     * The operands of a convolution, in native memory.
+     * The parameters of a convolution, in native memory.
      *
      * @param weight [kH, kW, I, O]
-     * @param output holds y in the forward pass and ∂L/∂y in the backward pass
      */
-    record Operands(
-            NativeArray input,
-            INDArray weight,
-            Optional<INDArray> bias,
-            NativeArray output,
-            NativeArray inputGradient,
-            INDArray weightGradient) {
+    record Weights(INDArray weight, Optional<INDArray> bias, INDArray gradient) {}
 
-        boolean hasBackward() {
-            return !inputGradient.equals(NativeArray.NONE);
-        }
+    /** What a kernel must compute, and keep. */
+    enum Passes {
+        FORWARD,
+        /** Also the backward pass, until which x must stay valid. */
+        TRAINING,
+        /** Either pass, directly after its operands are loaded. */
+        ADJOINT
     }
 }

@@ -34,6 +34,16 @@ public record ConvolutionShape(
     /** Two sizes, one along the height and one along the width. */
     public record Pair(int down, int across) {}
 
+    /** The sizes [B, I, H, W]. */
+    long[] ofInput() {
+        return new long[] {batch, inputs, height, width};
+    }
+
+    /** The sizes [B, O, H', W']. */
+    long[] ofOutput() {
+        return new long[] {batch, outputs, outputHeight(), outputWidth()};
+    }
+
     public int outputHeight() {
         return (height + 2 * padding.down() - kernel.down()) / stride.down() + 1;
     }

@@ -14,7 +14,7 @@ import org.nd4j.linalg.indexing.NDArrayIndex;
  *
  * <p>Copies move 20 to 40 GB/s within the cache, so they cost little compared with a convolution.
  */
-public final class NativeArray implements AutoCloseable {
+public final class NativeArray implements NativeMaps, AutoCloseable {
 
     /** The placeholder for an array that is only counted, or never used. */
     static final NativeArray NONE = new NativeArray(null, FloatBuffer.allocate(0));
@@ -63,12 +63,22 @@ public final class NativeArray implements AutoCloseable {
         }
     }
 
+    @Override
     public void load(FeatureMaps maps) {
         load(maps.values());
     }
 
     void load(float[] source) {
-        ParallelFor.share(source.length, source.length, (from, to) -> load(from, source, from, to - from));
+        load(source, 0, source.length);
+    }
+
+    /** Fills this array from a part of a larger one. */
+    void load(float[] source, int start) {
+        load(source, start, size());
+    }
+
+    private void load(float[] source, int start, int length) {
+        ParallelFor.share(length, length, (from, to) -> load(from, source, start + from, to - from));
     }
 
     /** Copies {@code length} elements from this array into {@code target}. */
@@ -79,9 +89,14 @@ public final class NativeArray implements AutoCloseable {
         buffer.get(position, target, from, length);
     }
 
+    @Override
     public void store(FeatureMaps maps) {
-        float[] target = maps.values();
-        ParallelFor.share(target.length, target.length, (from, to) -> store(from, target, from, to - from));
+        store(maps.values(), 0);
+    }
+
+    /** Copies this whole array into a part of a larger one. */
+    void store(float[] target, int start) {
+        ParallelFor.share(size(), size(), (from, to) -> store(from, target, start + from, to - from));
     }
 
     @Override

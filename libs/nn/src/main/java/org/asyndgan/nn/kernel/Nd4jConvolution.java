@@ -30,33 +30,35 @@ final class Nd4jConvolution implements ConvolutionKernel {
             ParameterVector parameters,
             Parameter weight,
             boolean isPacked,
-            Operands operands) {
+            Weights weights,
+            Passes passes) {
         this.workspace = workspace;
         this.shape = shape;
         this.parameters = parameters;
         this.weight = weight;
         this.isPacked = isPacked;
-        this.operands = operands;
+        this.operands = Operands.of(workspace, shape, passes);
         INDArray x = operands.input().array();
-        INDArray w = operands.weight();
+        INDArray w = weights.weight();
         INDArray y = operands.output().array();
         long[] arguments = arguments(shape.kernel(), shape.stride(), shape.padding());
         this.forward = workspace.own(new Operation(
                 "conv2d",
-                operands.bias().map(b -> new INDArray[] {x, w, b}).orElseGet(() -> new INDArray[] {x, w}),
+                weights.bias().map(b -> new INDArray[] {x, w, b}).orElseGet(() -> new INDArray[] {x, w}),
                 new INDArray[] {y},
                 arguments));
-        if (operands.hasBackward()) {
+        if (passes != Passes.FORWARD) {
             this.backward = workspace.own(new Operation(
                     "conv2d_bp",
                     new INDArray[] {x, w, y},
-                    new INDArray[] {operands.inputGradient().array(), operands.weightGradient()},
+                    new INDArray[] {operands.inputGradient().array(), weights.gradient()},
                     arguments));
         }
     }
 
-    /** Adds this kernel's scratch buffers to a memory estimate. */
-    static void measure(Workspace workspace, ConvolutionShape shape, boolean isPacked) {
+    /** Adds this kernel's buffers to a memory estimate. */
+    static void measure(Workspace workspace, ConvolutionShape shape, boolean isPacked, Passes passes) {
+        var _ = Operands.of(workspace, shape, passes);
         if (!isPacked && PhaseGradient.fits(shape)) {
             PhaseGradient.measure(workspace, shape);
         }
@@ -77,6 +79,21 @@ final class Nd4jConvolution implements ConvolutionKernel {
             MAPS_NCHW,
             WEIGHTS_HWIO
         };
+    }
+
+    @Override
+    public NativeMaps input() {
+        return operands.input();
+    }
+
+    @Override
+    public NativeMaps output() {
+        return operands.output();
+    }
+
+    @Override
+    public NativeMaps inputGradient() {
+        return operands.inputGradient();
     }
 
     @Override
@@ -118,5 +135,16 @@ final class Nd4jConvolution implements ConvolutionKernel {
         }
         rotated.refresh();
         backwardInput.run();
+    }
+
+    private record Operands(NativeArray input, NativeArray output, NativeArray inputGradient) {
+
+        static Operands of(Workspace workspace, ConvolutionShape shape, Passes passes) {
+            long[] input = shape.ofInput();
+            return new Operands(
+                    passes == Passes.TRAINING ? workspace.array(input) : workspace.staging("input", input),
+                    workspace.staging("output", shape.ofOutput()),
+                    passes == Passes.FORWARD ? NativeArray.NONE : workspace.staging("inputGradient", input));
+        }
     }
 }

@@ -77,8 +77,19 @@ final class OneDnn {
 
     /** An aligned scratch buffer, shared per role and size; its contents are valid for one call. */
     static memory staging(Workspace workspace, String role, memory.desc description) {
-        long spare = ALIGNMENT / Float.BYTES;
-        NativeArray array = workspace.staging(role, description.get_size() / Float.BYTES + spare);
+        return aligned(workspace.staging(role, floatsFor(description)), description);
+    }
+
+    /** An aligned buffer of zeros that is not shared. */
+    static memory array(Workspace workspace, memory.desc description) {
+        return aligned(workspace.array(floatsFor(description)), description);
+    }
+
+    private static long floatsFor(memory.desc description) {
+        return (description.get_size() + ALIGNMENT) / Float.BYTES;
+    }
+
+    private static memory aligned(NativeArray array, memory.desc description) {
         var start = new FloatPointer(array.array().data().addressPointer());
         long beyond = start.address() % ALIGNMENT;
         return new memory(description, ENGINE, start.getPointer(beyond == 0 ? 0 : (ALIGNMENT - beyond) / Float.BYTES));

@@ -131,7 +131,7 @@ public final class Conv2d implements Layer {
     }
 
     Convolution convolution(Workspace workspace, ConvolutionShape shape, Optional<Parameter> nativeBias) {
-        return new Convolution(workspace, shape, parameters, weight, nativeBias, true);
+        return new Convolution(workspace, shape, parameters, weight, nativeBias, /* isTransposed= */ false);
     }
 
     private final class Bound implements Stage {

@@ -83,7 +83,8 @@ public final class ConvTranspose2d implements Layer {
                     KERNEL,
                     STRIDE,
                     PADDING);
-            this.adjoint = new Convolution(workspace, shape, parameters, weight, Optional.empty(), false);
+            this.adjoint =
+                    new Convolution(workspace, shape, parameters, weight, Optional.empty(), /* isTransposed= */ true);
             this.output = Signal.allocate(workspace, x.batch(), outputs, 2 * x.height(), 2 * x.width());
         }
 

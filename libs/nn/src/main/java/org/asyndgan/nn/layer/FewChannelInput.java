@@ -57,14 +57,13 @@ final class FewChannelInput implements Stage {
 
     @Override
     public void forward(long[] sampleSeeds) {
-        int size = geometry.kernel() * columns.plane();
         ParallelFor.share(input.value().planes(), columns.size(), (from, to) -> {
             for (int p = from; p < to; p++) {
                 border.pad(input.value(), p, p);
                 spread(p);
-                convolution.input().load(p * size, columns.values(), p * size, size);
             }
         });
+        convolution.input().load(columns);
         convolution.forward();
         convolution.output().store(output.value());
     }
@@ -95,10 +94,9 @@ final class FewChannelInput implements Stage {
         convolution.output().load(output.gradient());
         convolution.backward(wanted.input(), wanted.parameters());
         if (wanted.input()) {
-            int size = geometry.kernel() * columns.plane();
+            convolution.inputGradient().store(columns);
             ParallelFor.share(input.value().planes(), columns.size(), (from, to) -> {
                 for (int p = from; p < to; p++) {
-                    convolution.inputGradient().store(p * size, columns.values(), p * size, size);
                     gather(p);
                     border.unpadGradient(input.gradient(), p);
                 }

@@ -60,14 +60,13 @@ final class FewChannelOutput implements Stage {
     public void forward(long[] sampleSeeds) {
         border.load(input.value(), convolution);
         convolution.forward();
+        convolution.output().store(columns);
         FeatureMaps y = output.value();
         ParallelFor.share(y.planes(), columns.size(), (from, to) -> {
             for (int p = from; p < to; p++) {
                 Arrays.fill(y.values(), p * y.plane(), (p + 1) * y.plane(), bias.of(p % y.channels()));
                 for (int v = 0; v < kernel; v++) {
-                    int at = columns(p, v);
-                    convolution.output().store(at, columns.values(), at, columns.plane());
-                    addShifted(p, v, at);
+                    addShifted(p, v, columns(p, v));
                 }
             }
         });
@@ -99,12 +98,11 @@ final class FewChannelOutput implements Stage {
         ParallelFor.share(dy.planes(), columns.size(), (from, to) -> {
             for (int p = from; p < to; p++) {
                 for (int v = 0; v < kernel; v++) {
-                    int at = columns(p, v);
-                    shift(dy, p, v, at);
-                    convolution.output().load(at, columns.values(), at, columns.plane());
+                    shift(dy, p, v, columns(p, v));
                 }
             }
         });
+        convolution.output().load(columns);
         convolution.backward(wanted.input(), wanted.parameters());
         if (wanted.input()) {
             border.store(convolution, input.gradient());

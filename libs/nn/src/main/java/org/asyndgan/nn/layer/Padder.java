@@ -9,8 +9,6 @@ import org.asyndgan.nn.kernel.Workspace;
 /**
  * Padding of maps [H, W] to [H + 2p, W + 2p], and its adjoint.
  *
- * <p>Both run map by map, so that a map is still in the cache when it is copied to or from the convolution.
- *
  * @param kind the padding mode
  * @param padding the padding width p, which must be smaller than H and W for {@link Padding#REFLECT}
  * @param padded a scratch buffer with the padded shape
@@ -28,21 +26,19 @@ record Padder(Padding kind, int padding, FeatureMaps padded) {
 
     /** Pads x and loads it into a convolution. */
     void load(FeatureMaps x, Convolution convolution) {
-        int plane = padded.plane();
         ParallelFor.share(x.planes(), padded.size(), (from, to) -> {
             for (int p = from; p < to; p++) {
                 pad(x, p, p);
-                convolution.input().load(p * plane, padded.values(), p * plane, plane);
             }
         });
+        convolution.input().load(padded);
     }
 
     /** Fetches the gradient of the padded input and backpropagates it through the padding into dx. */
     void store(Convolution convolution, FeatureMaps dx) {
-        int plane = padded.plane();
+        convolution.inputGradient().store(padded);
         ParallelFor.share(dx.planes(), padded.size(), (from, to) -> {
             for (int p = from; p < to; p++) {
-                convolution.inputGradient().store(p * plane, padded.values(), p * plane, plane);
                 unpadGradient(dx, p);
             }
         });

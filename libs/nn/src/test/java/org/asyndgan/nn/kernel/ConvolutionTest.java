@@ -56,6 +56,7 @@ class ConvolutionTest {
         "2, 17, 17, 16, 3, 1, 1",
         "2, 9, 9, 16, 3, 1, 1",
         "2, 4, 12, 2, 3, 1, 1",
+        "6, 20, 36, 24, 3, 1, 1",
     })
     void agreesWithNestedLoops(int batch, int inputs, int outputs, int size, int kernel, int stride, int padding) {
         var shape = new ConvolutionShape(batch, inputs, outputs, size, size, kernel, stride, padding);
@@ -66,7 +67,7 @@ class ConvolutionTest {
             Parameter bias = vector.declare("b", normal, outputs);
             vector.initialize(1);
             vector.publish();
-            var convolution = new Convolution(workspace, shape, vector, weight, Optional.of(bias), true);
+            var convolution = new Convolution(workspace, shape, vector, weight, Optional.of(bias), false);
             FeatureMaps x = workspace.maps(batch, inputs, size, size);
             FeatureMaps y = workspace.maps(batch, outputs, shape.outputHeight(), shape.outputWidth());
             FeatureMaps dy = workspace.like(y);
@@ -109,9 +110,9 @@ class ConvolutionTest {
             vector.initialize(1);
             vector.publish();
             var narrow = new Convolution(
-                    workspace, new ConvolutionShape(1, 24, 24, 8, 8, 1, 1, 0), vector, ones, Optional.empty(), true);
+                    workspace, new ConvolutionShape(1, 24, 24, 8, 8, 1, 1, 0), vector, ones, Optional.empty(), false);
             var wide = new Convolution(
-                    workspace, new ConvolutionShape(1, 32, 32, 8, 8, 1, 1, 0), vector, nans, Optional.empty(), true);
+                    workspace, new ConvolutionShape(1, 32, 32, 8, 8, 1, 1, 0), vector, nans, Optional.empty(), false);
             FeatureMaps maps = workspace.maps(1, 24, 8, 8);
             Arrays.fill(maps.values(), 1);
 

@@ -25,17 +25,20 @@ class MemoryTest {
         // Maps of an 8 × 8 input: 64, 16, 2 · 9, 2 · 9 after the norm, 4; with gradients 2 · 120.
         // All three have so few channels that kernel columns become channels: padded inputs 10 · 10,
         // 6 · 6 and 2 · 5 · 5, their columns 4 · 10 · 4, 4 · 6 · 3 and 8 · 5 · 2 (498 together).
-        // Operands: columns and their gradients 2 · 312, outputs 16 + 18 + 4, and the folded weights
-        // with their gradients 2 · 80; all weights, and once more turned.
+        // Native: the folded weights with their gradients 2 · 80; all weights, and once more turned.
         var settings = Architectures.of(DiscriminatorKind.PATCH, 0, 1, 1, 1);
 
         MemoryEstimate estimate = settings.memory(1, 8, 8);
 
         assertThat(estimate.heapBytes()).isEqualTo(4 * (5 * 88 + 32 + 240 + 498));
-        // On Linux, oneDNN has its own x, ∂L/∂x and y, padded to a block: 40 + 18 + 10 and 16 + 9 + 4 pixels.
+        // ND4J needs the columns and their gradients 2 · 312, and the outputs 16 + 18 + 4. On Linux, oneDNN needs each
+        // of
+        // these shapes once, and x, ∂L/∂x and y padded to a block: 40 + 18 + 10 and 16 + 9 + 4 pixels.
         int block = NativeLibrary.supportsAvx512() ? 16 : 8;
-        int blocked = OS.LINUX.isCurrentOs() && NativeLibrary.build().equals("onednn-avx2") ? block * (2 * 68 + 29) : 0;
-        assertThat(estimate.nativeBytes()).isEqualTo(4L * (2 * 88 + 32 + 2 * 312 + 38 + 160 + blocked));
+        int operands = OS.LINUX.isCurrentOs() && NativeLibrary.build().equals("onednn-avx2")
+                ? 312 + 38 + block * (2 * 68 + 29)
+                : 2 * 312 + 38;
+        assertThat(estimate.nativeBytes()).isEqualTo(4L * (2 * 88 + 32 + 160 + operands));
     }
 
     @Test
