@@ -53,14 +53,15 @@ public final class CopyFinder {
                 .findFirst()
                 .orElse(first);
         List<MaskUse> uses = calibrationImages(masks);
-        List<Map<Integer, Double>> byUse = Parallel.map(
-                "real images compared",
-                uses,
-                Parallel.cores(),
-                use -> nearest(use, Set.of(index.patientOf(use.mask()))));
         for (int channel : index.channels()) {
-            double[] nearest =
-                    byUse.stream().mapToDouble(one -> one.get(channel)).toArray();
+            double[] nearest = Parallel.map(
+                            "real images compared",
+                            uses,
+                            Parallel.cores(),
+                            use -> nearest(use, channel, Set.of(index.patientOf(use.mask()))))
+                    .stream()
+                    .mapToDouble(Double::doubleValue)
+                    .toArray();
             calibrations.put(channel, Calibration.of(masks.imagesByPatient().size(), nearest));
         }
     }
@@ -96,22 +97,40 @@ public final class CopyFinder {
         Set<String> own = masks.stream().map(index::patientOf).collect(Collectors.toSet());
         List<String> sampled = EvenlySpaced.of(masks, MAX_CALIBRATION_IMAGES);
         long resembling = Parallel.map(
-                        "real images compared", sampled, Parallel.cores(), mask -> nearest(new MaskUse(mask, 0), own))
+                        "real images compared",
+                        sampled,
+                        Parallel.cores(),
+                        mask -> index.channels().stream()
+                                .anyMatch(channel -> nearest(new MaskUse(mask, 0), channel, own) >= SAME_PATIENT))
                 .stream()
-                .filter(byChannel -> byChannel.values().stream().anyMatch(value -> value >= SAME_PATIENT))
+                .filter(Boolean::booleanValue)
                 .count();
         return (double) resembling / sampled.size();
     }
 
-    /** Returns the real image that a sample of the finished data set copies, if any. It has this finder's size. A blank one copies none. */
-    Optional<CopyAlarm> datasetCopy(TrainingSample sample) {
+    /**
+     * Returns the real image that each sample of the finished data set copies, if any. They have this finder's size. The search takes
+     * one channel at a time, so that the index can keep the detail of more of its candidates.
+     */
+    List<Optional<CopyAlarm>> datasetCopies(List<TrainingSample> samples) {
+        List<Optional<CopyAlarm>> copies = Collections.nCopies(samples.size(), Optional.empty());
+        for (int channel : index.channels()) {
+            List<Optional<CopyAlarm>> known = copies;
+            copies = IntStream.range(0, samples.size())
+                    .parallel()
+                    .mapToObj(i -> known.get(i).or(() -> datasetCopy(samples.get(i), channel)))
+                    .toList();
+        }
+        return copies;
+    }
+
+    /** A blank sample copies none. */
+    private Optional<CopyAlarm> datasetCopy(TrainingSample sample, int channel) {
         FloatTensor image = sample.image();
         if (IntStream.range(0, image.size()).allMatch(i -> image.at(i) == image.at(0))) {
             return Optional.empty();
         }
-        return compare(sample, NO_MASK).stream()
-                .flatMap(finding -> finding.datasetCopy().stream())
-                .findFirst();
+        return compare(sample, NO_MASK, channel).flatMap(Finding::datasetCopy);
     }
 
     /** Evenly spaced images, or patches that are sampled as in a run. */
@@ -129,29 +148,28 @@ public final class CopyFinder {
         return uses;
     }
 
-    /** The highest correlation of a real image with those of other patients, by channel. */
-    private Map<Integer, Double> nearest(MaskUse use, Set<String> withoutPatients) {
+    /** The highest correlation of one channel of a real image with those of other patients. */
+    private double nearest(MaskUse use, int channel, Set<String> withoutPatients) {
         TrainingSample real = index.real(use.mask(), frame.place(use, Dihedral.IDENTITY));
-        return index.channels().stream()
-                .collect(Collectors.toMap(
-                        channel -> channel,
-                        channel -> index.matches(real, use, channel, withoutPatients).stream()
-                                .mapToDouble(Match::correlation)
-                                .max()
-                                .orElse(0)));
+        return index.matches(real, use, channel, withoutPatients).stream()
+                .mapToDouble(Match::correlation)
+                .max()
+                .orElse(0);
     }
 
     /** Returns one finding for each channel in which any real image is similar. */
     List<Finding> compare(TrainingSample synthetic, MaskUse use) {
-        List<Finding> findings = new ArrayList<>();
-        for (int channel : index.channels()) {
-            List<Match> matches = index.matches(synthetic, use, channel, Set.of());
-            if (!matches.isEmpty()) {
-                findings.add(
+        return index.channels().stream()
+                .flatMap(channel -> compare(synthetic, use, channel).stream())
+                .toList();
+    }
+
+    private Optional<Finding> compare(TrainingSample synthetic, MaskUse use, int channel) {
+        List<Match> matches = index.matches(synthetic, use, channel, Set.of());
+        return matches.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
                         new Finding(this, synthetic.image(), use.mask(), channel, matches, /* isAverage= */ false));
-            }
-        }
-        return findings;
     }
 
     /** Whether most real images are too empty to be compared, so that their copies would be missed. */

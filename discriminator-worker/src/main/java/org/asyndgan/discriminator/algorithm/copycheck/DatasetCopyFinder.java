@@ -1,6 +1,8 @@
 package org.asyndgan.discriminator.algorithm.copycheck;
 
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.discriminator.algorithm.outgoing.SharedMasks;
 import org.asyndgan.imaging.image.BodyMask;
@@ -35,8 +37,29 @@ public final class DatasetCopyFinder {
 
     /** Returns the real image that a whole sample copies, if any. */
     public Optional<CopyAlarm> findCopy(TrainingSample sample) {
-        return inPlace.datasetCopy(onGrid(sample))
-                .or(() -> stretched.flatMap(finder -> finder.datasetCopy(tissueOf(sample))));
+        return findCopies(List.of(sample)).getFirst();
+    }
+
+    /** The same for each of many samples, which is faster. It reads each once, and keeps 32 KiB per channel of it. */
+    public List<Optional<CopyAlarm>> findCopies(List<TrainingSample> samples) {
+        record Grids(TrainingSample whole, Optional<TrainingSample> tissue) {}
+        List<Grids> grids = IntStream.range(0, samples.size())
+                .parallel()
+                .mapToObj(samples::get)
+                .map(sample -> new Grids(onGrid(sample), stretched.map(_ -> tissueOf(sample))))
+                .toList();
+        List<Optional<CopyAlarm>> copies =
+                inPlace.datasetCopies(grids.stream().map(Grids::whole).toList());
+        if (stretched.isEmpty()) {
+            return copies;
+        }
+        List<Optional<CopyAlarm>> ofTissue = stretched
+                .get()
+                .datasetCopies(
+                        grids.stream().map(one -> one.tissue().orElseThrow()).toList());
+        return IntStream.range(0, copies.size())
+                .mapToObj(i -> copies.get(i).or(() -> ofTissue.get(i)))
+                .toList();
     }
 
     /** Whether most real images are too empty to be compared, so that their copies would be missed. */

@@ -198,12 +198,19 @@ final class GreyGrid {
         return highPass(blurred(pixels, SIDE, 1), SIDE);
     }
 
+    /** Four sums, so that no addition waits for the one before. The length must be a multiple of 4. */
     static double dot(float[] a, float[] b) {
-        float sum = 0;
-        for (int i = 0; i < a.length; i++) {
-            sum += a[i] * b[i];
+        float first = 0;
+        float second = 0;
+        float third = 0;
+        float fourth = 0;
+        for (int i = 0; i < a.length; i += 4) {
+            first += a[i] * b[i];
+            second += a[i + 1] * b[i + 1];
+            third += a[i + 2] * b[i + 2];
+            fourth += a[i + 3] * b[i + 3];
         }
-        return sum;
+        return (first + second) + (third + fourth);
     }
 
     /** Subtracts from each pixel of a square, row-major image the mean of its 5 × 5 neighbourhood. */

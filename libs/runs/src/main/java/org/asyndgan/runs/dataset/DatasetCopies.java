@@ -9,11 +9,11 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.IntFunction;
-import java.util.stream.IntStream;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.FolderTree;
+import org.asyndgan.base.LazyList;
 import org.asyndgan.base.Seed;
 import org.asyndgan.discriminator.algorithm.copycheck.CopyAlarm;
 import org.asyndgan.discriminator.algorithm.copycheck.DatasetCopyFinder;
@@ -42,7 +42,9 @@ import org.asyndgan.segmentation.evaluation.ResultFolder;
 public record DatasetCopies(int images, int copies, Set<String> gaps, Path folder) {
 
     private static final int MAX_PICTURES = 20;
-    private static final int SAMPLES_AT_ONCE = 64;
+
+    /** The images of one search, times their channels. They take 128 MiB. */
+    private static final int MAPS_AT_ONCE = 4096;
 
     /**
      * Searches the data set, replaces the folder, and prints the {@link #alarms}.
@@ -131,8 +133,9 @@ public record DatasetCopies(int images, int copies, Set<String> gaps, Path folde
             RunSettings run, SiteDataset site, DatasetCopyFinder finder, ResultFolder results, ProgressDisplay screen) {
 
         void samples(List<TrainingSample> samples, Map<String, String> copies) {
-            for (int first = 0; first < samples.size(); first += SAMPLES_AT_ONCE) {
-                int end = Math.min(samples.size(), first + SAMPLES_AT_ONCE);
+            int atOnce = MAPS_AT_ONCE / run.channels();
+            for (int first = 0; first < samples.size(); first += atOnce) {
+                int end = Math.min(samples.size(), first + atOnce);
                 search(first, end, samples::get, "image-", copies);
                 screen.progress("images, for " + site.site(), end, samples.size(), "");
             }
@@ -181,11 +184,8 @@ public record DatasetCopies(int images, int copies, Set<String> gaps, Path folde
 
         private void search(
                 int first, int end, IntFunction<TrainingSample> images, String prefix, Map<String, String> copies) {
-            List<Optional<CopyAlarm>> found = IntStream.range(first, end)
-                    .parallel()
-                    .mapToObj(images)
-                    .map(finder::findCopy)
-                    .toList();
+            List<Optional<CopyAlarm>> found =
+                    finder.findCopies(new LazyList<>(end - first, i -> images.apply(first + i)));
             for (int i = first; i < end; i++) {
                 String name = prefix + i;
                 found.get(i - first).ifPresent(copy -> {
