@@ -107,11 +107,13 @@ public final class DenoiserTraining implements AutoCloseable {
         return verdict.isPresent();
     }
 
-    /** Takes one optimiser step or checks one checkpoint, which costs as much as 100 to 400 steps. */
+    /** Takes one optimiser step or attacks one checkpoint, which can cost as much as a hundred steps or more. */
     public void advance() {
         GuardedTrainer open = trainer.orElseThrow();
         if (open.steps() == 0 && open.areHalvesAlike()) {
             verdict = Optional.of(DenoiserVerdict.SIMILAR_HALVES);
+        } else if (open.isProbeDue()) {
+            open.probe();
         } else if (!open.isStopped()) {
             loss = open.train();
         } else if (open.hasCheckpoint()) {

@@ -22,6 +22,9 @@ import org.asyndgan.runtime.checkpoint.Snapshot;
  * fails, a binary search finds a checkpoint that passes while the next one does not. So the weights that are kept have
  * always been attacked themselves, and a training that does not memorise needs a single check.
  *
+ * <p>Some checkpoints are <em>probed</em> at once, with only the check's unguided attack, which costs a fifth of it. A failure
+ * stops the training, because later weights would be thrown away. A pass proves nothing, and only decides when to probe next.
+ *
  * <p>Deterministic: each step has its own secret seed. Not thread-safe.
  */
 final class GuardedTrainer implements AutoCloseable {
@@ -39,6 +42,12 @@ final class GuardedTrainer implements AutoCloseable {
      * do not pass the style check, but they let a small site take part in a trial with {@code draft.unchecked}.
      */
     private static final Set<Long> EARLY_CHECKPOINTS = Set.of(1L, 12L);
+
+    /** The steps before the first probe, and the fewest between two. A probe costs as much as 7 to 25 steps. */
+    private static final int PROBE_INTERVAL = 100;
+
+    /** A probe that is far from the limits is followed by the next one at this multiple of its step. */
+    private static final int MAX_PROBE_FACTOR = 3;
 
     /** The largest fraction of one half's images that may resemble an image of the other. */
     private static final double MAX_RESEMBLING = 0.2;
@@ -58,6 +67,9 @@ final class GuardedTrainer implements AutoCloseable {
     private final NavigableMap<Long, FloatTensor> checkpoints = new TreeMap<>();
 
     private long steps;
+
+    /** The first checkpoint from this step on is probed. */
+    private long nextProbe = PROBE_INTERVAL;
 
     /** The result of the latest check that has passed in this process. */
     private Optional<TrainedDenoiser> passed = Optional.empty();
@@ -138,6 +150,29 @@ final class GuardedTrainer implements AutoCloseable {
         return EARLY_CHECKPOINTS.contains(steps) || steps % interval == 0;
     }
 
+    /** Whether to call {@link #probe} next, and not {@link #train}. Near the end, stopping would save too little. */
+    boolean isProbeDue() {
+        return !isStopped && steps >= nextProbe && steps + PROBE_INTERVAL < maxSteps && checkpoints.containsKey(steps);
+    }
+
+    /** Attacks the current weights without guidance, and stops the training if they fail. */
+    void probe() {
+        MemorisationCheck check =
+                ReconstructionAttack.unguided(load(steps), split, copies).check();
+        if (check.passes()) {
+            nextProbe = nextProbe(steps, check.shareOfLimit());
+        } else {
+            isStopped = true;
+            hasMemorised = true;
+            checkpoints.remove(steps);
+        }
+    }
+
+    /** Returns the step at which a limit would be reached if memorisation grew in proportion to the steps. It mostly grows more slowly. */
+    static long nextProbe(long step, double shareOfLimit) {
+        return Math.max(step + PROBE_INTERVAL, (long) (step / Math.max(shareOfLimit, 1.0 / MAX_PROBE_FACTOR)));
+    }
+
     /** Attacks one checkpoint of a stopped training. Returns the result once the search has ended; it has failed if all have. */
     Optional<TrainedDenoiser> check() {
         List<Long> open = List.copyOf(checkpoints.keySet());
@@ -185,13 +220,15 @@ final class GuardedTrainer implements AutoCloseable {
             optimizer.state().forEach((name, values) -> tensors.put(nameIn(optimizer, name), () -> values));
         }
         checkpoints.forEach((step, weights) -> tensors.put(checkpointName(step), weights::toArray));
-        return new Snapshot<>(new State(steps, isStopped, hasMemorised, List.copyOf(checkpoints.keySet())), tensors);
+        return new Snapshot<>(
+                new State(steps, nextProbe, isStopped, hasMemorised, List.copyOf(checkpoints.keySet())), tensors);
     }
 
     void restore(Snapshot<State> snapshot) {
         State state = snapshot.state();
         steps = state.steps();
 
+        nextProbe = state.nextProbe();
         isStopped = state.isStopped();
         hasMemorised = state.hasMemorised();
         optimizers.forEach(optimizer -> optimizer.restore(steps, name -> snapshot.tensor(nameIn(optimizer, name))));
@@ -215,5 +252,5 @@ final class GuardedTrainer implements AutoCloseable {
     }
 
     /** The state of a training apart from its tensors. */
-    public record State(long steps, boolean isStopped, boolean hasMemorised, List<Long> checkpoints) {}
+    public record State(long steps, long nextProbe, boolean isStopped, boolean hasMemorised, List<Long> checkpoints) {}
 }

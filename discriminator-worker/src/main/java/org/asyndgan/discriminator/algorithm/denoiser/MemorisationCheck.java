@@ -53,6 +53,13 @@ public record MemorisationCheck(
                 && !hasCopy();
     }
 
+    /** How close the worst measurement is to its limit: 0 for equal halves, and 1 at the limit. */
+    double shareOfLimit() {
+        return Math.max(
+                Math.max(gap.upperBound() / maxGap(), (errorRatio - 1) / (MAX_ERROR_RATIO - 1)),
+                worstPatientGap() / MAX_PATIENT_GAP);
+    }
+
     private double maxGap() {
         return PatientMinimum.isMetBy(smallerHalf) ? MAX_GAP : MAX_GAP_OF_SMALL_SITE;
     }

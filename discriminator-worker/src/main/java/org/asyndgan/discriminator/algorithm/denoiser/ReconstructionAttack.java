@@ -65,6 +65,11 @@ public final class ReconstructionAttack {
         }
     }
 
+    /** The first attack of {@link #strongest}. It is the cheapest, because it needs no pre-trained network. */
+    static ReconstructionAttack unguided(SliceDenoiser denoiser, PatientSplit split, CopyFinder copies) {
+        return new ReconstructionAttack(denoiser, split, copies, Guidance.NONE);
+    }
+
     /** Attacks with each strength of guidance. Returns the first attack that fails the check, or else the one with the largest gap. */
     static ReconstructionAttack strongest(SliceDenoiser denoiser, PatientSplit split, CopyFinder copies) {
         List<ReconstructionAttack> attacks = new ArrayList<>();

@@ -18,6 +18,7 @@ import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.assertj.core.api.Assertions;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.base.LazyList;
 import org.asyndgan.base.format.Migrations;
@@ -51,6 +52,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.node.ObjectNode;
 
 class DenoiserTrainingTest {
 
@@ -229,6 +231,7 @@ class DenoiserTrainingTest {
 
         TrainedDenoiser trained = training.passed().orElseThrow();
 
+        assertThat(trained.steps()).as("stopped by a probe").isLessThan(400);
         assertThat(trained.keptStep()).isLessThan(trained.steps());
         assertThat(trained.keptStep()).isGreaterThanOrEqualTo(25);
         assertThat(trained.closest().get(0).correlation()).isLessThan(0.7);
@@ -246,7 +249,7 @@ class DenoiserTrainingTest {
             Snapshot<?> trained = trainer.snapshot();
             float[] sound = trained.tensor("checkpoint.1");
             List<Long> steps = List.of(1L, 12L, 25L, 50L, 100L, 150L, 200L, 250L, 300L);
-            var stopped = new Snapshot<>(new GuardedTrainer.State(300, true, false, steps), trained.tensors());
+            var stopped = new Snapshot<>(new GuardedTrainer.State(300, 300, true, false, steps), trained.tensors());
             for (long step : steps) {
                 stopped = stopped.with("checkpoint." + step, () -> step <= lastSound ? sound : nans(sound.length));
             }
@@ -262,6 +265,56 @@ class DenoiserTrainingTest {
             assertThat(kept.check().passes()).isTrue();
             assertThat(trainer.hasMemorised()).isEqualTo(lastSound < 300);
         }
+    }
+
+    @Test
+    void stopsAtAFailedProbeAndKeepsEarlierWeights() {
+        try (var trainer = trainerAtStep100(400, /* isSound= */ false)) {
+            assertThat(trainer.isProbeDue()).isTrue();
+            trainer.probe();
+
+            assertThat(trainer.isStopped()).isTrue();
+            assertThat(trainer.hasMemorised()).isTrue();
+            assertThat(trainer.check()).map(TrainedDenoiser::keptStep).hasValue(1L);
+        }
+    }
+
+    @Test
+    void trainsOnAfterAPassedProbeAndDoesNotRepeatItAfterARestart() {
+        try (var trainer = trainerAtStep100(400, /* isSound= */ true);
+                var restarted = trainerAtStep100(400, /* isSound= */ true)) {
+            trainer.probe();
+            restarted.restore(trainer.snapshot());
+
+            assertThat(restarted.isStopped()).isFalse();
+            assertThat(restarted.isProbeDue()).isFalse();
+        }
+    }
+
+    @Test
+    void doesNotProbeNearTheEnd() {
+        try (var trainer = trainerAtStep100(200, /* isSound= */ false)) {
+            assertThat(trainer.isProbeDue()).isFalse();
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"100, 0.4, 250", "100, 0.95, 200", "400, 0.5, 800", "400, 0.01, 1200", "400, -0.1, 1200"})
+    void probesSoonerTheCloserALimitIs(long step, double shareOfLimit, long next) {
+        assertThat(GuardedTrainer.nextProbe(step, shareOfLimit)).isEqualTo(next);
+    }
+
+    /** The weights of step 100 are those of step 1, which pass every attack, or else NaN. */
+    private static GuardedTrainer trainerAtStep100(int maxSteps, boolean isSound) {
+        DenoiserPlan plan = plan(RUN.with("draft.siteSteps", maxSteps), patients(10));
+        var trainer = new GuardedTrainer(plan, CopyFinder.forDrafts(plan.run(), plan.masks()));
+        trainer.train();
+        Snapshot<GuardedTrainer.State> trained = trainer.snapshot();
+        float[] sound = trained.tensor("checkpoint.1");
+        var state = new GuardedTrainer.State(100, trained.state().nextProbe(), false, false, List.of(1L, 100L));
+        trainer.restore(new Snapshot<>(state, trained.tensors())
+                .with("checkpoint.100", () -> isSound ? sound : nans(sound.length)));
+        return trainer;
     }
 
     @Test
@@ -292,6 +345,25 @@ class DenoiserTrainingTest {
         try (DenoiserTraining restarted = open(plan)) {
             assertThat(restarted.isDone()).isTrue();
             assertThat(restarted.passed()).hasValue(undisturbed);
+        }
+    }
+
+    @Test
+    void resumesATrainingOfFormat2WhichHasNoProbes(@TempDir Path folder) {
+        DenoiserPlan plan = plan(RUN.with("draft.siteSteps", 2), patients(16));
+        try (DenoiserTraining interrupted = open(plan)) {
+            interrupted.advance();
+        }
+        Snapshot<ObjectNode> old = snapshots.latest(ObjectNode.class).orElseThrow();
+        assertThat(old.state().withObjectProperty("training").remove("nextProbe"))
+                .isNotNull();
+        var store = new SnapshotFolder(folder, TrainingIdentity.of(plan.run(), "site"), Assertions::fail);
+        store.save(1, old);
+
+        var schedule = new SnapshotSchedule(store, () -> 0, new SnapshotSchedule.Observer() {});
+        try (var resumed = DenoiserTraining.open(plan, schedule, /* mayTrain= */ true)) {
+            assertThat(resumed.steps()).isEqualTo(1);
+            assertThat(finish(resumed).passed()).isPresent();
         }
     }
 

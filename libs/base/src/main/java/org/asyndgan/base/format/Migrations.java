@@ -45,6 +45,12 @@ public final class Migrations {
     /** Where formats 1 and 2 store the Dice scores of a denoiser's style check. Format 3 stores its verdict. */
     private static final String STYLE_SCORES = "styleOrNull";
 
+    /** Only a denoiser's unfinished training has this field. */
+    private static final String CHECKPOINTS = "checkpoints";
+
+    /** The trainings of formats 1 and 2 are checked only at their end, and so lack this field. */
+    private static final String NEXT_PROBE = "nextProbe";
+
     private static final Pattern LOGGED_WARNING = Pattern.compile(" Telemetry DatasetWarning .*?reason=(.*)");
 
     private Migrations() {}
@@ -160,18 +166,24 @@ public final class Migrations {
 
     /** Returns the state of a worker's snapshot, as JSON. A damaged one stays as it is, for its reader to report. */
     public static String snapshotState(String stored) {
-        if (!stored.contains(STYLE_SCORES)) {
+        if (!stored.contains(STYLE_SCORES) && !stored.contains(CHECKPOINTS)) {
             return stored;
         }
         try {
             JsonNode state = Json.MAPPER.readTree(stored);
-            if (!(state.get("result") instanceof ObjectNode result && result.has(STYLE_SCORES))) {
-                return stored;
+            if (state.get("result") instanceof ObjectNode result && result.has(STYLE_SCORES)) {
+                JsonNode scores = result.remove(STYLE_SCORES);
+                long keptStep = result.path("keptStep").asLong(0);
+                result.set("styleVerdictOrNull", scores.isNull() ? scores : styleVerdict(scores, keptStep));
+                return state.toString();
             }
-            JsonNode scores = result.remove(STYLE_SCORES);
-            long keptStep = result.path("keptStep").asLong(0);
-            result.set("styleVerdictOrNull", scores.isNull() ? scores : styleVerdict(scores, keptStep));
-            return state.toString();
+            if (state.get("training") instanceof ObjectNode training
+                    && training.has(CHECKPOINTS)
+                    && !training.has(NEXT_PROBE)) {
+                training.put(NEXT_PROBE, Long.MAX_VALUE);
+                return state.toString();
+            }
+            return stored;
         } catch (JacksonException _) {
             return stored;
         }
