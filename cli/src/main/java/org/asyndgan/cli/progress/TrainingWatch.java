@@ -63,9 +63,14 @@ public final class TrainingWatch {
         return List.copyOf(datasetWarnings);
     }
 
-    /** The progress of the slowest site that has begun to train a denoiser. One that has ended, even early, has 100. */
+    /** The mean progress of the sites that have a denoiser to train, which take turns. One that has ended, even early, has 100. */
     public OptionalInt denoiserPercent() {
-        return denoiserPercents.values().stream().mapToInt(Integer::intValue).min();
+        return denoiserPercents.isEmpty()
+                ? OptionalInt.empty()
+                : OptionalInt.of(denoiserPercents.values().stream()
+                                .mapToInt(Integer::intValue)
+                                .sum()
+                        / denoiserPercents.size());
     }
 
     /** The generator's highest step so far. */

@@ -8,8 +8,10 @@ import java.util.Set;
 import java.util.function.Function;
 import org.asyndgan.base.Progress;
 import org.asyndgan.cli.progress.Screen;
+import org.asyndgan.nn.kernel.Threads;
 import org.asyndgan.protocol.RunEvent;
 import org.asyndgan.runs.plan.LocalData;
+import org.asyndgan.runtime.TrainingSlots;
 import org.asyndgan.runtime.Worker;
 import org.asyndgan.runtime.setting.WorkerArguments;
 
@@ -25,6 +27,7 @@ final class LocalWorkers implements AutoCloseable {
     private final Map<String, WorkerThread> started = new LinkedHashMap<>();
     private final Screen screen;
     private final RunEvent.Listener listener;
+    private final TrainingSlots slots = new TrainingSlots(Math.max(1, Threads.available() / Threads.count()));
 
     LocalWorkers(
             WorkerCommands commands,
@@ -51,7 +54,7 @@ final class LocalWorkers implements AutoCloseable {
                 role,
                 stop -> {
                     Progress.showOn((unit, done, total) -> screen.background(unit + " (" + role + ")", done, total));
-                    return Worker.runEmbedded(stop, kind, arguments, listener);
+                    return Worker.runEmbedded(stop, kind, arguments, listener, slots);
                 },
                 commands.folder().log(role));
         started.put(role, thread);

@@ -74,7 +74,7 @@ final class RunRecorder implements RunEvent.Listener {
     /** Shows the progress of the slowest denoiser, and returns whether all are finished. */
     boolean showDenoisers(Screen screen) {
         long done = watch.denoiserPercent().orElse(100);
-        screen.progress("percent of the slowest denoiser", done, 100, "");
+        screen.progress("percent of the denoisers", done, 100, "");
         return done == 100;
     }
 

@@ -43,11 +43,11 @@ class TrainingWatchTest {
     }
 
     @Test
-    void followsTheSlowestDenoiserBecauseTheRunWaitsForIt() {
+    void averagesTheDenoisersBecauseTheyTakeTurns() {
         watch.see(new SiteChanged(MERCY, Participation.training(20)));
         watch.see(new SiteChanged(new SiteId("north"), Participation.training(80)));
 
-        assertThat(watch.denoiserPercent()).hasValue(20);
+        assertThat(watch.denoiserPercent()).hasValue(50);
     }
 
     @Test

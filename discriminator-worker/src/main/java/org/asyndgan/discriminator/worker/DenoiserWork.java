@@ -98,10 +98,14 @@ final class DenoiserWork implements RunTask {
             reportedPart = part;
             context.driver().announceTraining((int) (100 * part / REPORTS));
         }
+        if (!context.slot().await(SiteContext.SLOT_WAIT)) {
+            return 0;
+        }
         training.advance();
         telemetry.training(training);
         Progress.report("steps of the denoiser", training.steps(), training.maxSteps());
         if (training.isDone()) {
+            context.slot().close();
             observe();
         }
         return 1;

@@ -24,6 +24,7 @@ import org.asyndgan.protocol.SiteId;
 import org.asyndgan.protocol.port.SiteRoundLog;
 import org.asyndgan.runtime.RunContext;
 import org.asyndgan.runtime.RunTask;
+import org.asyndgan.runtime.TrainingSlots;
 import org.asyndgan.runtime.checkpoint.SnapshotSchedule;
 import org.asyndgan.runtime.telemetry.EventType;
 import org.asyndgan.runtime.telemetry.Telemetry;
@@ -45,6 +46,7 @@ final class RoundWork implements RunTask {
             EventType.warn("noModel").health("ended the run without a model", "another run");
 
     private final SiteRounds rounds;
+    private final TrainingSlots.Claim slot;
     private final ModelTexts texts;
     private final Telemetry telemetry;
     private final Consumer<Activity> progress;
@@ -55,12 +57,14 @@ final class RoundWork implements RunTask {
 
     RoundWork(
             SiteRounds rounds,
+            TrainingSlots.Claim slot,
             ModelTexts texts,
             Telemetry telemetry,
             Consumer<Activity> progress,
             Runnable onFinish,
             LongSupplier nanoTime) {
         this.rounds = rounds;
+        this.slot = slot;
         this.texts = texts;
         this.telemetry = telemetry;
         this.progress = progress;
@@ -92,6 +96,7 @@ final class RoundWork implements RunTask {
                 LocalSite.keyedRandomOf(run, site, context.secret()));
         return new RoundWork(
                 rounds,
+                context.slot(),
                 new ModelTexts(modelFolder),
                 worker.telemetry(),
                 context::report,
@@ -106,6 +111,11 @@ final class RoundWork implements RunTask {
         if (!activity.description().equals(lastActivity)) {
             lastActivity = activity.description();
             telemetry.event(ROUNDS).local("activity", lastActivity).emit();
+        }
+        if (!rounds.isTrainingOwn()) {
+            slot.close();
+        } else if (!slot.await(SiteContext.SLOT_WAIT)) {
+            return 0;
         }
         try {
             int work = rounds.pollOnce();

@@ -1,12 +1,14 @@
 package org.asyndgan.discriminator.worker;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import org.asyndgan.discriminator.algorithm.round.Activity;
 import org.asyndgan.discriminator.approval.AuditLog;
 import org.asyndgan.discriminator.page.SiteView;
 import org.asyndgan.discriminator.status.ProgressFile;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.runtime.RunContext;
+import org.asyndgan.runtime.TrainingSlots;
 import org.asyndgan.runtime.checkpoint.SnapshotFolder;
 import org.asyndgan.runtime.checkpoint.SnapshotSchedule;
 import org.asyndgan.runtime.checkpoint.TrainingIdentity;
@@ -18,6 +20,7 @@ import org.slf4j.LoggerFactory;
  *
  * @param session a random id of this worker's process
  * @param folder holds the site's networks in training
+ * @param slot is held while the site trains its denoiser or its own U-Net
  */
 record SiteContext(
         RunContext worker,
@@ -29,9 +32,13 @@ record SiteContext(
         SiteDriver driver,
         AuditLog log,
         SiteView view,
-        ProgressFile progress) {
+        ProgressFile progress,
+        TrainingSlots.Claim slot) {
 
     private static final Logger LOG = LoggerFactory.getLogger(SiteContext.class);
+
+    /** A site that waits for a slot notices a decision or a stop this soon. */
+    static final Duration SLOT_WAIT = Duration.ofMillis(200);
 
     RunSettings run() {
         return worker.run();

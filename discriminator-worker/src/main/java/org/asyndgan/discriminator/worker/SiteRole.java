@@ -26,6 +26,7 @@ import org.asyndgan.runtime.RunContext;
 import org.asyndgan.runtime.RunSelection;
 import org.asyndgan.runtime.RunTask;
 import org.asyndgan.runtime.StateFolder;
+import org.asyndgan.runtime.TrainingSlots;
 import org.asyndgan.runtime.WorkerRole;
 import org.asyndgan.runtime.setting.EffectiveSettings;
 import org.asyndgan.runtime.setting.SettingsLine;
@@ -54,6 +55,7 @@ final class SiteRole implements WorkerRole {
     private final SiteSelection selection;
     private final FileNameFilter filter;
     private final Optional<LockFile> lock;
+    private final TrainingSlots slots;
 
     /** Fails fast if the settings or folders are unusable for any run. */
     SiteRole(
@@ -65,7 +67,9 @@ final class SiteRole implements WorkerRole {
             LinkSettings link,
             SiteDecisions decisions,
             SiteView view,
-            WorkerHealth health) {
+            WorkerHealth health,
+            Optional<TrainingSlots> sharedSlots) {
+        this.slots = sharedSlots.orElseGet(() -> new TrainingSlots(1));
         this.settings = settings;
         this.properties = properties;
         this.state = Path.of(worker.state());
@@ -171,6 +175,16 @@ final class SiteRole implements WorkerRole {
         Path folder = StateFolder.open(layout.of(run.name(), SiteLayout.RunPart.WORK), run);
         var progress = context.own(new ProgressFile(layout.progress(run.name()), InstantSource.system()));
         return new SiteContext(
-                context, properties, session, secret, prepared, folder, driver, decisions.log(), view, progress);
+                context,
+                properties,
+                session,
+                secret,
+                prepared,
+                folder,
+                driver,
+                decisions.log(),
+                view,
+                progress,
+                context.own(slots.claim()));
     }
 }

@@ -36,6 +36,7 @@ import org.asyndgan.protocol.RoundNetwork;
 import org.asyndgan.protocol.RoundReply;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.port.SiteRoundLog;
+import org.asyndgan.runtime.TrainingSlots;
 import org.asyndgan.runtime.checkpoint.NetworkFile;
 import org.asyndgan.runtime.checkpoint.Snapshot;
 import org.asyndgan.runtime.checkpoint.SnapshotFolder;
@@ -328,7 +329,14 @@ class SiteRoundsTest implements SiteRoundLog {
         work(0);
         var telemetry = new Telemetry(event -> {}, new Meters(new SimpleMeterRegistry()), new WorkerHealth());
         try (SiteRounds rounds = open()) {
-            var task = new RoundWork(rounds, new ModelTexts(model("")), telemetry, _ -> {}, () -> {}, () -> now);
+            var task = new RoundWork(
+                    rounds,
+                    new TrainingSlots(1).claim(),
+                    new ModelTexts(model("")),
+                    telemetry,
+                    _ -> {},
+                    () -> {},
+                    () -> now);
             now += RoundWork.MAX_SILENCE.toNanos();
             networks.add(network(0));
             task.pollOnce();

@@ -73,9 +73,9 @@ public final class Worker {
 
     /** Runs a worker beside others in this JVM, without printing. Returns the error message if it fails. */
     public static Optional<String> runEmbedded(
-            StopSignal stop, String kind, WorkerArguments arguments, RunEvent.Listener listener) {
+            StopSignal stop, String kind, WorkerArguments arguments, RunEvent.Listener listener, TrainingSlots slots) {
         try {
-            work(stop, kind, arguments, listener);
+            work(stop, kind, arguments, listener, slots);
             return Optional.empty();
         } catch (Throwable e) {
             String message = logFailure(kind, e);

@@ -176,6 +176,11 @@ public final class SiteRounds implements AutoCloseable {
         }
     }
 
+    /** Whether the next poll trains the U-Net on the site's own images, which waits for no other party. */
+    public boolean isTrainingOwn() {
+        return own.isPresent();
+    }
+
     /** Whether the site has the final model, and has confirmed that. */
     public boolean isDone() {
         return replies.lastRound() == run.finalRound();
