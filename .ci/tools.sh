@@ -37,10 +37,14 @@ install_monai() {
         || { echo "SKIPPED: the tests that need MONAI, which could not be installed"; return 1; }
 }
 
-check_monai() {
+check_python() {
     [ -x "$MONAI_PYTHON" ] || return 0
-    (cd infra/monai && "$MONAI_PYTHON" -m ruff check --no-cache && "$MONAI_PYTHON" -m ruff format --check --no-cache \
-        && "$MONAI_PYTHON" -m mypy --cache-dir "$logs/mypy" && "$MONAI_PYTHON" -m unittest)
+    local folder
+    for folder in infra/monai tools/lab/peer; do
+        (cd "$folder" && "$MONAI_PYTHON" -m ruff check --no-cache && "$MONAI_PYTHON" -m ruff format --check --no-cache \
+            && "$MONAI_PYTHON" -m mypy --cache-dir "$logs/mypy") || return
+    done
+    (cd infra/monai && "$MONAI_PYTHON" -m unittest)
 }
 
 has_docker() { docker info >/dev/null 2>&1; }

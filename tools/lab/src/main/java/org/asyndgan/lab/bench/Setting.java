@@ -14,7 +14,9 @@ public enum Setting {
     C(256, 3, 1, 64, 9, 4),
 
     /** The default sizes, for workers that share a machine and use one thread each. */
-    DEFAULT(64, 1, 4, 16, 4, 3);
+    DEFAULT(64, 1, 4, 16, 4, 3),
+    /** The same with three channels. */
+    COLOUR(64, 3, 4, 16, 4, 3);
 
     private static final int LAYERS = 3;
     private static final int DRAFT_SIDE = 64;
@@ -55,13 +57,17 @@ public enum Setting {
                         side, channels, run.generator().width(), run.generator().blocks(), batch);
             case RESNET -> new Size(side, channels, width, blocks, batch);
             case DISCRIMINATOR, PATCH_GAN ->
-                new Size(side, channels, this == DEFAULT ? run.discriminator().width() : width, LAYERS, batch);
+                new Size(side, channels, isDefault() ? run.discriminator().width() : width, LAYERS, batch);
             case DENOISER, SAMPLER -> new Size(DRAFT_SIDE, channels, 0, 0, DRAFT_BATCH);
             case UNET -> new Size(side, channels, width, levels, batch);
         };
     }
 
     int threads() {
-        return this == DEFAULT ? 1 : Runtime.getRuntime().availableProcessors();
+        return isDefault() ? 1 : Runtime.getRuntime().availableProcessors();
+    }
+
+    private boolean isDefault() {
+        return this == DEFAULT || this == COLOUR;
     }
 }
