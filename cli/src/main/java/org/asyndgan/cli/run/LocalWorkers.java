@@ -27,7 +27,7 @@ final class LocalWorkers implements AutoCloseable {
     private final Map<String, WorkerThread> started = new LinkedHashMap<>();
     private final Screen screen;
     private final RunEvent.Listener listener;
-    private final TrainingSlots slots = new TrainingSlots(Math.max(1, Threads.available() / Threads.count()));
+    private final TrainingSlots slots = new TrainingSlots(Threads.networksAtOnce());
 
     LocalWorkers(
             WorkerCommands commands,

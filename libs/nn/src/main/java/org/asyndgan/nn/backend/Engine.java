@@ -114,7 +114,7 @@ public final class Engine {
 
     /** How many networks it takes to fill the cores; 1 on a GPU. */
     public static int networksAtOnce() {
-        return backend().isOnHost() ? Math.max(1, Threads.available() / Threads.count()) : 1;
+        return backend().isOnHost() ? Threads.networksAtOnce() : 1;
     }
 
     /** Returns a line for the start-up log, such as {@code ND4J 1.0.0-M2.1 CPU onednn-avx2, 2 threads}. */

@@ -20,6 +20,11 @@ public final class Threads {
         count = wanted;
     }
 
+    /** How many networks fill the cores with this many threads each. */
+    public static int networksAtOnce() {
+        return Math.max(1, available() / count);
+    }
+
     /** Returns a description, such as {@code 2 threads}. */
     public static String describe() {
         return count + (count == 1 ? " thread" : " threads");

@@ -13,6 +13,7 @@ import org.asyndgan.imaging.inspect.DataProfile;
 import org.asyndgan.imaging.prepared.CaseMemory;
 import org.asyndgan.nn.backend.Engine;
 import org.asyndgan.nn.backend.MemoryEstimate;
+import org.asyndgan.nn.kernel.Threads;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.segmentation.algorithm.SampleFile;
 import org.asyndgan.unet.RoundSchedule;
@@ -22,8 +23,11 @@ import org.asyndgan.unet.WorkTime;
 /** What a run needs if all its workers share this machine: time, memory and disk space. */
 public record RunCost(RunSettings run, DataProfile data) {
 
-    /** The JVM, the broker and the registry, and the scans that are being read. */
-    private static final long BASE_MEMORY = 2L << 30;
+    /** The JVM with its garbage, the broker and the registry. */
+    private static final long BASE_MEMORY = 1280L << 20;
+
+    /** A site's trained denoiser, its discriminator and its copy check. */
+    private static final long SITE_MEMORY = 150L << 20;
 
     private long samples() {
         return run.samples(data.trainingImages()
@@ -48,7 +52,8 @@ public record RunCost(RunSettings run, DataProfile data) {
         double seconds = parts.stream().mapToDouble(Part::seconds).sum();
         List<String> lines = new ArrayList<>();
         lines.add("On this machine the run takes " + WorkTime.describe(seconds) + ", with about "
-                + gibibytes(memoryBytes()) + " of memory and " + gibibytes(diskBytes()) + " of disk space."
+                + gibibytes(memoryBytes(Threads.networksAtOnce())) + " of memory and " + gibibytes(diskBytes())
+                + " of disk space."
                 + " These flags shorten its parts, but fewer steps or images can lower the quality:");
         parts.stream().filter(part -> part.seconds() > 0).forEach(part -> lines.add(part.line(seconds)));
         return lines;
@@ -76,12 +81,20 @@ public record RunCost(RunSettings run, DataProfile data) {
                 new Part("the rounds", time.uNet(ofRounds) / atOnce, "--segmentation-rounds 0"));
     }
 
-    private long memoryBytes() {
-        MemoryEstimate all = GeneratorMemory.ofTraining(run, data.trainingSites());
-        for (int site = 0; site < data.trainingSites(); site++) {
-            all = all.plus(run.draftSteps() > 0 ? DenoiserPlan.memory(run) : SegmentationTraining.memory(run));
-        }
-        return BASE_MEMORY + all.heapBytes() + all.nativeBytes();
+    /** The denoisers take turns, and have ended when the generator trains. All sites fine-tune their U-Nets at once. */
+    private long memoryBytes(int slots) {
+        int sites = data.trainingSites();
+        long denoisers = Math.min(slots, RunPlanner.denoisers(run, data));
+        long ofDenoisers = denoisers == 0 ? 0 : denoisers * bytesOf(DenoiserPlan.memory(run));
+        long ofUNets = (run.hasRounds() ? sites : 1) * bytesOf(SegmentationTraining.memory(run));
+        return BASE_MEMORY
+                + sites * SITE_MEMORY
+                + Math.max(ofDenoisers, bytesOf(GeneratorMemory.ofTraining(run, sites)))
+                + ofUNets;
+    }
+
+    private static long bytesOf(MemoryEstimate estimate) {
+        return estimate.heapBytes() + estimate.nativeBytes();
     }
 
     /** The prepared real images, the batches and answers in Kafka, and the data set. */
@@ -105,8 +118,10 @@ public record RunCost(RunSettings run, DataProfile data) {
                 "choose another folder with --runs, or lower --generator-samples");
     }
 
+    /** Rounds up to a half. */
     private static String gibibytes(long bytes) {
-        return (long) Math.ceil(bytes / 0x1p30) + " GiB";
+        long halves = Math.ceilDiv(bytes, 1L << 29);
+        return halves / 2 + (halves % 2 == 0 ? "" : ".5") + " GiB";
     }
 
     private record Part(String name, double seconds, String flag) {
