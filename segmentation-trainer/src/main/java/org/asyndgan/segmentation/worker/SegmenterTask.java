@@ -129,6 +129,7 @@ final class SegmenterTask implements RunTask, AutoCloseable {
 
     private void finishTraining() {
         save(TrainingSet.ASYNDGAN, training, ModelFiles.NETWORK);
+        snapshots.keepOnlyLatest();
         isDone = !run.hasRounds();
         if (!isDone) {
             // The data set does not wait for the sites.

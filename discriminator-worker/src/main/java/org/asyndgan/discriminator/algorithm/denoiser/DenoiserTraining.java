@@ -72,6 +72,10 @@ public final class DenoiserTraining implements AutoCloseable {
         if (latest.isPresent() && latest.get().state().result() != null) {
             style = Optional.ofNullable(latest.get().state().result().styleVerdictOrNull());
             finish(restoreResult(latest.get()), latest.get().state().result().hasMemorised());
+            if (mayTrain) {
+                // The site may have been killed between saving its result and deleting the other snapshots.
+                snapshots.keepOnlyLatest();
+            }
         } else if (mayTrain) {
             trainer = Optional.of(new GuardedTrainer(plan, copyFinder()));
             latest.ifPresent(saved ->

@@ -385,6 +385,20 @@ class DenoiserTrainingTest {
     }
 
     @Test
+    void deletesTheSnapshotsThatAKillHasLeftBesideItsResult(@TempDir Path folder) {
+        DenoiserPlan plan = plan(ONE_STEP, patients(6));
+        finish(open(plan)).close();
+        var store = new SnapshotFolder(folder, TrainingIdentity.of(plan.run(), "site"), Assertions::fail);
+        store.save(1, Snapshot.of("unfinished"));
+        store.save(2, snapshots.latest(DenoiserTraining.State.class).orElseThrow());
+
+        var schedule = new SnapshotSchedule(store, () -> 0, new SnapshotSchedule.Observer() {});
+        DenoiserTraining.open(plan, schedule, /* mayTrain= */ true).close();
+
+        assertThat(folder.toFile().list()).containsExactly("snapshot-000000000002.safetensors");
+    }
+
+    @Test
     void isNotUsedIfItCannotBeSaved() {
         snapshots.fill(true);
 
