@@ -118,9 +118,9 @@ public record RunCost(RunSettings run, DataProfile data) {
                 "choose another folder with --runs, or lower --generator-samples");
     }
 
-    /** Rounds up to a half. */
+    /** Rounds to a half, but not to 0. */
     private static String gibibytes(long bytes) {
-        long halves = Math.ceilDiv(bytes, 1L << 29);
+        long halves = Math.max(1, Math.round(bytes / 0x1p29));
         return halves / 2 + (halves % 2 == 0 ? "" : ".5") + " GiB";
     }
 
