@@ -22,8 +22,9 @@ import org.asyndgan.runtime.checkpoint.Snapshot;
  * fails, a binary search finds a checkpoint that passes while the next one does not. So the weights that are kept have
  * always been attacked themselves, and a training that does not memorise needs a single check.
  *
- * <p>Some checkpoints are <em>probed</em> at once, with only the check's unguided attack, which costs a fifth of it. A failure
- * stops the training, because later weights would be thrown away. A pass proves nothing, and only decides when to probe next.
+ * <p>Some checkpoints are <em>probed</em> at once, with only the check's unguided attack, which costs a fifth of it. Two failures
+ * in a row stop the training, because later weights would be thrown away. One can be chance, above all in the first steps. A pass
+ * proves nothing, and only decides when to probe next.
  *
  * <p>Deterministic: each step has its own secret seed. Not thread-safe.
  */
@@ -70,6 +71,8 @@ final class GuardedTrainer implements AutoCloseable {
 
     /** The first checkpoint from this step on is probed. */
     private long nextProbe = PROBE_INTERVAL;
+
+    private boolean hasLastProbeFailed;
 
     /** The result of the latest check that has passed in this process. */
     private Optional<TrainedDenoiser> passed = Optional.empty();
@@ -155,17 +158,17 @@ final class GuardedTrainer implements AutoCloseable {
         return !isStopped && steps >= nextProbe && steps + PROBE_INTERVAL < maxSteps && checkpoints.containsKey(steps);
     }
 
-    /** Attacks the current weights without guidance, and stops the training if they fail. */
+    /** Attacks the current weights without guidance, and stops the training if they fail as the previous ones did. */
     void probe() {
         MemorisationCheck check =
                 ReconstructionAttack.unguided(load(steps), split, copies).check();
-        if (check.passes()) {
-            nextProbe = nextProbe(steps, check.shareOfLimit());
-        } else {
+        if (!check.passes() && hasLastProbeFailed) {
             isStopped = true;
             hasMemorised = true;
             checkpoints.remove(steps);
         }
+        hasLastProbeFailed = !check.passes();
+        nextProbe = nextProbe(steps, check.passes() ? check.shareOfLimit() : 1);
     }
 
     /** Returns the step at which a limit would be reached if memorisation grew in proportion to the steps. It mostly grows more slowly. */
@@ -221,7 +224,14 @@ final class GuardedTrainer implements AutoCloseable {
         }
         checkpoints.forEach((step, weights) -> tensors.put(checkpointName(step), weights::toArray));
         return new Snapshot<>(
-                new State(steps, nextProbe, isStopped, hasMemorised, List.copyOf(checkpoints.keySet())), tensors);
+                new State(
+                        steps,
+                        nextProbe,
+                        hasLastProbeFailed,
+                        isStopped,
+                        hasMemorised,
+                        List.copyOf(checkpoints.keySet())),
+                tensors);
     }
 
     void restore(Snapshot<State> snapshot) {
@@ -229,9 +239,11 @@ final class GuardedTrainer implements AutoCloseable {
         steps = state.steps();
 
         nextProbe = state.nextProbe();
+        hasLastProbeFailed = state.hasLastProbeFailed();
         isStopped = state.isStopped();
         hasMemorised = state.hasMemorised();
         optimizers.forEach(optimizer -> optimizer.restore(steps, name -> snapshot.tensor(nameIn(optimizer, name))));
+        checkpoints.clear();
         state.checkpoints()
                 .forEach(
                         step -> checkpoints.put(step, TrainedDenoiser.inHalves(snapshot.tensor(checkpointName(step)))));
@@ -252,5 +264,11 @@ final class GuardedTrainer implements AutoCloseable {
     }
 
     /** The state of a training apart from its tensors. */
-    public record State(long steps, long nextProbe, boolean isStopped, boolean hasMemorised, List<Long> checkpoints) {}
+    public record State(
+            long steps,
+            long nextProbe,
+            boolean hasLastProbeFailed,
+            boolean isStopped,
+            boolean hasMemorised,
+            List<Long> checkpoints) {}
 }

@@ -249,7 +249,8 @@ class DenoiserTrainingTest {
             Snapshot<?> trained = trainer.snapshot();
             float[] sound = trained.tensor("checkpoint.1");
             List<Long> steps = List.of(1L, 12L, 25L, 50L, 100L, 150L, 200L, 250L, 300L);
-            var stopped = new Snapshot<>(new GuardedTrainer.State(300, 300, true, false, steps), trained.tensors());
+            var stopped =
+                    new Snapshot<>(new GuardedTrainer.State(300, 300, false, true, false, steps), trained.tensors());
             for (long step : steps) {
                 stopped = stopped.with("checkpoint." + step, () -> step <= lastSound ? sound : nans(sound.length));
             }
@@ -268,10 +269,11 @@ class DenoiserTrainingTest {
     }
 
     @Test
-    void stopsAtAFailedProbeAndKeepsEarlierWeights() {
-        try (var trainer = trainerAtStep100(400, /* isSound= */ false)) {
-            assertThat(trainer.isProbeDue()).isTrue();
-            trainer.probe();
+    void stopsAtTheSecondFailedProbeInARowAndKeepsEarlierWeights() {
+        try (var trainer = trainer(600)) {
+            probe(trainer, 100, /* isSound= */ false);
+            assertThat(trainer.isStopped()).isFalse();
+            probe(trainer, 200, /* isSound= */ false);
 
             assertThat(trainer.isStopped()).isTrue();
             assertThat(trainer.hasMemorised()).isTrue();
@@ -280,20 +282,23 @@ class DenoiserTrainingTest {
     }
 
     @Test
-    void trainsOnAfterAPassedProbeAndDoesNotRepeatItAfterARestart() {
-        try (var trainer = trainerAtStep100(400, /* isSound= */ true);
-                var restarted = trainerAtStep100(400, /* isSound= */ true)) {
-            trainer.probe();
-            restarted.restore(trainer.snapshot());
+    void forgetsAFailedProbeOnceOnePasses() {
+        try (var trainer = trainer(1000)) {
+            probe(trainer, 100, /* isSound= */ false);
+            probe(trainer, 200, /* isSound= */ true);
+            assertThat(trainer.isProbeDue()).isFalse();
+            probe(trainer, 600, /* isSound= */ false);
 
-            assertThat(restarted.isStopped()).isFalse();
-            assertThat(restarted.isProbeDue()).isFalse();
+            assertThat(trainer.isStopped()).isFalse();
+            assertThat(trainer.hasMemorised()).isFalse();
         }
     }
 
     @Test
     void doesNotProbeNearTheEnd() {
-        try (var trainer = trainerAtStep100(200, /* isSound= */ false)) {
+        try (var trainer = trainer(200)) {
+            skipTo(trainer, 100, /* isSound= */ false);
+
             assertThat(trainer.isProbeDue()).isFalse();
         }
     }
@@ -304,17 +309,28 @@ class DenoiserTrainingTest {
         assertThat(GuardedTrainer.nextProbe(step, shareOfLimit)).isEqualTo(next);
     }
 
-    /** The weights of step 100 are those of step 1, which pass every attack, or else NaN. */
-    private static GuardedTrainer trainerAtStep100(int maxSteps, boolean isSound) {
-        DenoiserPlan plan = plan(RUN.with("draft.siteSteps", maxSteps), patients(10));
+    /** Returns a trainer after its first step, whose weights pass every attack. */
+    private static GuardedTrainer trainer(int maxSteps) {
+        DenoiserPlan plan = plan(RUN.with("draft.siteSteps", maxSteps), patients(20));
         var trainer = new GuardedTrainer(plan, CopyFinder.forDrafts(plan.run(), plan.masks()));
         trainer.train();
-        Snapshot<GuardedTrainer.State> trained = trainer.snapshot();
-        float[] sound = trained.tensor("checkpoint.1");
-        var state = new GuardedTrainer.State(100, trained.state().nextProbe(), false, false, List.of(1L, 100L));
-        trainer.restore(new Snapshot<>(state, trained.tensors())
-                .with("checkpoint.100", () -> isSound ? sound : nans(sound.length)));
         return trainer;
+    }
+
+    private static void probe(GuardedTrainer trainer, long step, boolean isSound) {
+        skipTo(trainer, step, isSound);
+        assertThat(trainer.isProbeDue()).isTrue();
+        trainer.probe();
+    }
+
+    /** Restores the trainer at a later step, with the weights of step 1 or else NaN. */
+    private static void skipTo(GuardedTrainer trainer, long step, boolean isSound) {
+        Snapshot<GuardedTrainer.State> saved = trainer.snapshot();
+        float[] sound = saved.tensor("checkpoint.1");
+        var state = new GuardedTrainer.State(
+                step, saved.state().nextProbe(), saved.state().hasLastProbeFailed(), false, false, List.of(1L, step));
+        trainer.restore(new Snapshot<>(state, saved.tensors())
+                .with("checkpoint." + step, () -> isSound ? sound : nans(sound.length)));
     }
 
     @Test
@@ -355,8 +371,7 @@ class DenoiserTrainingTest {
             interrupted.advance();
         }
         Snapshot<ObjectNode> old = snapshots.latest(ObjectNode.class).orElseThrow();
-        assertThat(old.state().withObjectProperty("training").remove("nextProbe"))
-                .isNotNull();
+        old.state().withObjectProperty("training").remove(List.of("nextProbe", "hasLastProbeFailed"));
         var store = new SnapshotFolder(folder, TrainingIdentity.of(plan.run(), "site"), Assertions::fail);
         store.save(1, old);
 

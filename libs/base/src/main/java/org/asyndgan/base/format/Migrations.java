@@ -48,7 +48,7 @@ public final class Migrations {
     /** Only a denoiser's unfinished training has this field. */
     private static final String CHECKPOINTS = "checkpoints";
 
-    /** The trainings of formats 1 and 2 are checked only at their end, and so lack this field. */
+    /** The trainings of formats 1 and 2 are checked only at their end, and so lack the fields of the probes. */
     private static final String NEXT_PROBE = "nextProbe";
 
     private static final Pattern LOGGED_WARNING = Pattern.compile(" Telemetry DatasetWarning .*?reason=(.*)");
@@ -180,7 +180,7 @@ public final class Migrations {
             if (state.get("training") instanceof ObjectNode training
                     && training.has(CHECKPOINTS)
                     && !training.has(NEXT_PROBE)) {
-                training.put(NEXT_PROBE, Long.MAX_VALUE);
+                training.put(NEXT_PROBE, Long.MAX_VALUE).put("hasLastProbeFailed", false);
                 return state.toString();
             }
             return stored;
