@@ -209,6 +209,10 @@ class CommandTest(FolderTest):
         self.assertIn("3-D ratio", second)
         self.assertEqual(*([line for line in text.splitlines() if "U-Net on" not in line] for text in (first, second)))
 
+    def test_gives_no_ratio_of_networks_that_have_learnt_nothing(self) -> None:
+        self.assertEqual(train.ratio(0.3, 0.6), "0.300 / 0.600 = 0.500")
+        self.assertRegex(train.ratio(0.0005, 0.001), "unknown.*Raise --steps")
+
     def test_trains_on_several_folders(self) -> None:
         printed = self.printed(self.synthetic, self.real, "--test", self.real, "--steps=1", "--dimensions=3")
         self.assertRegex(printed, r"3-D Dice .* on 3 test cases, from 6 training cases")

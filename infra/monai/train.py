@@ -34,6 +34,8 @@ except ModuleNotFoundError as missing:
         " pillow`, and then use monai/bin/python."
     )
 
+MIN_REAL_DICE = 0.1
+
 
 @dataclass(frozen=True)
 class Comparison:
@@ -102,10 +104,15 @@ def compare(comparison: Comparison, options: argparse.Namespace) -> list[dict[st
             scores[name] = yardstick.score(name, cases)
             print(f"{dimensions}-D {describe(scores[name])} on {len(comparison.test)} test cases, from {len(cases)} {name} cases")
         if "real" in scores:
-            synthetic, real = scores["synthetic"].mean(), scores["real"].mean()
-            print(f"{dimensions}-D ratio {synthetic:.3f} / {real:.3f} = {f'{synthetic / real:.3f}' if real else 'undefined'}")
+            print(f"{dimensions}-D ratio {ratio(scores['synthetic'].mean(), scores['real'].mean())}")
         results.append({"dimensions": dimensions} | {name: each.by_seed() for name, each in scores.items()})
     return results
+
+
+def ratio(synthetic: float, real: float) -> str:
+    if real < MIN_REAL_DICE:
+        return f"unknown: the real cases give a Dice of only {real:.3f}, so the network has learnt too little. Raise --steps."
+    return f"{synthetic:.3f} / {real:.3f} = {synthetic / real:.3f}"
 
 
 def describe(scores: Scores) -> str:
@@ -126,7 +133,7 @@ def parse(arguments: Sequence[str] | None) -> argparse.Namespace:
     parser.add_argument("--label-map", action="append", default=[], help="with --test: as for `asyndgan train`")
     parser.add_argument("--accept", action="append", default=[], help="with --test: as for `asyndgan train`")
     parser.add_argument("--dimensions", type=int, choices=(2, 3), help="trains only this network")
-    parser.add_argument("--steps", type=int, default=800)
+    parser.add_argument("--steps", type=int, default=800, help="training steps of each U-Net (%(default)s)")
     parser.add_argument("--patch", type=int, help="maximum side of a patch; a larger one keeps the resolution of large images")
     parser.add_argument("--seed", type=int, default=1, help="the first seed")
     parser.add_argument("--seeds", type=int, default=1, help="U-Nets per training set")

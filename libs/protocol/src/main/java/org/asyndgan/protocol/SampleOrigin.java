@@ -64,7 +64,11 @@ public record SampleOrigin(
     public List<String> styleWarnings(RunSettings run) {
         List<String> warnings = new ArrayList<>();
         if (denoisers == 0 || run.draft().unchecked()) {
-            warnings.add("Warning: no site has checked that the images of this run show their masks.");
+            warnings.add(
+                    "Warning: no site has checked that the images of this run show their masks, so they may be useless."
+                            + (denoisers == 0
+                                    ? " The style check needs a denoiser."
+                                    : " --draft-unchecked has turned the style check off."));
         }
         if (denoisers > 0 && denoisers < sites()) {
             warnings.add("Warning: the draft has learnt the styles of only " + denoisers + " of the " + sites()

@@ -274,7 +274,7 @@ public record RunPlanner(Preset preset, Map<String, Object> overrides) {
             return "Stages: all " + run.steps() + " steps train the generator, without a draft";
         }
         int denoisers = denoisers(run, data);
-        return "Stages: up to " + denoiserSteps(run, data).max().orElse(0) + " steps ("
+        return "Stages: up to " + denoiserSteps(run, data).max().orElse(0) + " steps (at most "
                 + DenoiserGuard.STEPS_PER_PATIENT
                 + " per patient) for the denoisers at " + denoisers
                 + (denoisers == 1 ? " site, " : " sites, ") + run.draftSteps() + " for a draft of "
