@@ -158,10 +158,11 @@ final class SiteRole implements WorkerRole {
     public RunTask open(RunContext context) {
         context.own((AutoCloseable) driver::deactivate);
         driver.activate(context.run());
-        return new SiteTask(context.run(), driver, () -> contextOf(context), view, filter);
+        TrainingSlots.Claim slot = context.own(slots.claim());
+        return new SiteTask(context.run(), driver, () -> contextOf(context, slot), view, filter);
     }
 
-    private SiteContext contextOf(RunContext context) {
+    private SiteContext contextOf(RunContext context, TrainingSlots.Claim slot) {
         RunSettings run = context.run();
         SiteLayout layout = decisions.log().layout();
         PreparedRun prepared = reviewer.hold(context);
@@ -175,16 +176,6 @@ final class SiteRole implements WorkerRole {
         Path folder = StateFolder.open(layout.of(run.name(), SiteLayout.RunPart.WORK), run);
         var progress = context.own(new ProgressFile(layout.progress(run.name()), InstantSource.system()));
         return new SiteContext(
-                context,
-                properties,
-                session,
-                secret,
-                prepared,
-                folder,
-                driver,
-                decisions.log(),
-                view,
-                progress,
-                context.own(slots.claim()));
+                context, properties, session, secret, prepared, folder, driver, decisions.log(), view, progress, slot);
     }
 }
