@@ -295,6 +295,21 @@ class DenoiserTrainingTest {
     }
 
     @Test
+    void remembersAFailedProbeAfterARestartAndDoesNotRepeatIt() {
+        try (var trainer = trainer(600);
+                var restarted = trainer(600)) {
+            probe(trainer, 100, /* isSound= */ false);
+            restarted.restore(trainer.snapshot());
+            assertThat(restarted.isStopped()).isFalse();
+            assertThat(restarted.isProbeDue()).isFalse();
+
+            probe(restarted, 200, /* isSound= */ false);
+
+            assertThat(restarted.isStopped()).isTrue();
+        }
+    }
+
+    @Test
     void doesNotProbeNearTheEnd() {
         try (var trainer = trainer(200)) {
             skipTo(trainer, 100, /* isSound= */ false);
@@ -371,7 +386,9 @@ class DenoiserTrainingTest {
             interrupted.advance();
         }
         Snapshot<ObjectNode> old = snapshots.latest(ObjectNode.class).orElseThrow();
-        old.state().withObjectProperty("training").remove(List.of("nextProbe", "hasLastProbeFailed"));
+        for (String field : List.of("nextProbe", "hasLastProbeFailed")) {
+            assertThat(old.state().withObjectProperty("training").remove(field)).isNotNull();
+        }
         var store = new SnapshotFolder(folder, TrainingIdentity.of(plan.run(), "site"), Assertions::fail);
         store.save(1, old);
 
