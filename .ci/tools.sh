@@ -33,7 +33,7 @@ install_dicom_tools() {
 export MONAI_PYTHON=${MONAI_PYTHON:-$logs/monai/bin/python}
 install_monai() {
     [ -x "$MONAI_PYTHON" ] \
-        || micromamba create -y -q -p "$logs/monai" -c conda-forge monai pytorch-cpu nibabel pillow ruff mypy >>"$logs/monai.log" 2>&1 \
+        || micromamba create -y -q -p "$logs/monai" -c conda-forge python=3.12 monai pytorch-cpu nibabel pillow ruff mypy >>"$logs/monai.log" 2>&1 \
         || { echo "SKIPPED: the tests that need MONAI, which could not be installed"; return 1; }
 }
 

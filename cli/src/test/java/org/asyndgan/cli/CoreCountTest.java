@@ -40,6 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
  * OMP_NUM_THREADS=1 and so never use such copies, which is why this one starts JVMs of its own.
  */
 @Tag("long")
+@Tag("runs")
 class CoreCountTest {
 
     @TempDir

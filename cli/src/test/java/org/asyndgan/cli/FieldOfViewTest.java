@@ -60,6 +60,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * their site's mean intensity, which black padding would darken, and dark labels.
  */
 @Tag("long")
+@Tag("runs")
 class FieldOfViewTest {
 
     @RegisterExtension

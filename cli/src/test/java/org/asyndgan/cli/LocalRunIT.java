@@ -34,6 +34,7 @@ import tools.jackson.databind.JsonNode;
 
 /** Resumes a local run, exports its weights, and replays another. */
 @Tag("long")
+@Tag("runs")
 class LocalRunIT {
 
     @TempDir

@@ -49,6 +49,7 @@ class MaskSourcesTest {
 
     @Test
     @Tag("long")
+    @Tag("runs")
     void aTinyTumourIsAsFrequentAsInTheRealCases() throws IOException {
         write("a", 9, patient -> patient % 3 == 0 ? TUMOUR : CYST);
         write("b", 9, patient -> patient % 3 == 0 ? TUMOUR : CYST);
@@ -61,6 +62,7 @@ class MaskSourcesTest {
 
     @Test
     @Tag("long")
+    @Tag("runs")
     void aRareClassIsInASmallDataSet() throws IOException {
         write("a", 6, patient -> CYST);
         write("b", 18, patient -> patient < 5 ? TUMOUR : CYST);
@@ -83,6 +85,7 @@ class MaskSourcesTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     @Tag("long")
+    @Tag("runs")
     void noMaskHasASizeThatOnlyOnePatientHas(boolean withholdsOrder) throws IOException {
         write("a", 9, patient -> ORGAN);
         size = List.of(32, 24, 8);
@@ -137,6 +140,7 @@ class MaskSourcesTest {
 
     @Test
     @Tag("long")
+    @Tag("runs")
     void keepsAClassThatOnlyPartlyLabelledCasesHave() throws IOException {
         write("a", 6, patient -> CYST);
         write("b", 6, patient -> -TUMOUR);

@@ -49,6 +49,7 @@ import org.junit.jupiter.api.io.TempDir;
  * <p>The masks come straight from the model, so none is drawn again. Reading and measuring use none of the product's code.
  */
 @Tag("long")
+@Tag("runs")
 class NewMasksTest {
 
     private static final int NEW = 100;

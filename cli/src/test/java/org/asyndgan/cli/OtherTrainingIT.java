@@ -33,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A worker whose snapshots belong to another training ends and leaves them as they are. */
 @Tag("long")
+@Tag("runs")
 class OtherTrainingIT {
 
     private static final int SIDE = 32;

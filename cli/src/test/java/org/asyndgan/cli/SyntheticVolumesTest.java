@@ -72,6 +72,7 @@ import org.junit.jupiter.api.io.TempDir;
  * darker at north. A third of the lesions have a core. The images have their site's mean intensities, and bright labels.
  */
 @Tag("long")
+@Tag("runs")
 class SyntheticVolumesTest {
 
     @RegisterExtension

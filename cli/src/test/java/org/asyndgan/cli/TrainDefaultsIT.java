@@ -21,6 +21,7 @@ class TrainDefaultsIT {
 
     @Test
     @Tag("long")
+    @Tag("runs")
     void defaultsFitTheWorkersMemoryAndProduceADataSet() throws Exception {
         TinyTraining.in(folder);
 

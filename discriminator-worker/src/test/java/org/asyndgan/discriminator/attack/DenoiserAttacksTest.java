@@ -35,6 +35,7 @@ import org.junit.jupiter.api.Test;
 
 /** The attacks get what a real centre gets, detect a denoiser that has memorised, and find nothing in another. */
 @Tag("long")
+@Tag("workers")
 class DenoiserAttacksTest {
 
     private static final int SIDE = 16;

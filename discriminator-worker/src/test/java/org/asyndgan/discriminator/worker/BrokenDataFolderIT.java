@@ -53,6 +53,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Breaks a site's data folder at every stage of a run, on a real broker. The test is the centre. */
 @Tag("long")
+@Tag("workers")
 class BrokenDataFolderIT {
 
     private static final String PATIENT = "jane-doe";

@@ -92,6 +92,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A site's worker on a real broker; the test is the generator. */
 @Timeout(600)
 @Tag("long")
+@Tag("workers")
 class SiteWorkerIT {
 
     private static final SiteId MERCY = new SiteId("mercy");

@@ -314,6 +314,7 @@ class DraftSimulation {
     @ParameterizedTest
     @CsvSource({"5, ASYNC", "5, SYNC", "12, SYNC", "14, ASYNC", "18, ASYNC"})
     @Tag("long")
+    @Tag("workers")
     void waitsWhileTheOnlySiteWithADenoiserHasWithdrawn(int step, FoldMode mode) {
         run = run.with("mode", mode);
         dark.hasDenoiser = false;
@@ -336,6 +337,7 @@ class DraftSimulation {
     @ParameterizedTest
     @ValueSource(ints = {5, 12, 14})
     @Tag("long")
+    @Tag("workers")
     void waitsAfterTheOnlySiteWithADenoiserIsErased(int step) {
         dark.hasDenoiser = false;
         start(bright, dark);
@@ -380,6 +382,7 @@ class DraftSimulation {
     @ParameterizedTest
     @ValueSource(ints = {0, 5, 12, 14, 18})
     @Tag("long")
+    @Tag("workers")
     void continuesWithoutAnErasedSiteThatKeepsSendingAndRecoversTheSameWeights(int step) {
         dark.mask = LabelMap.generate(SIDE, SIDE, 2, p -> p % 2);
         start(bright, dark);
@@ -490,6 +493,7 @@ class DraftSimulation {
 
     @Test
     @Tag("long")
+    @Tag("workers")
     void aRefinerThatLeavesItsDraftsStopsAtTheSameStepAfterARestartAndIsNotExported(@TempDir Path folder) {
         run = run.with(Map.of("steps", 400, "learningRate", 0.01, "mode", FoldMode.SYNC));
         bright.wantsGrain = true;
@@ -508,6 +512,7 @@ class DraftSimulation {
 
     @Test
     @Tag("long")
+    @Tag("workers")
     void tenSitesWithManyOpenBatchesTakeTurnsAtALowerLearningRate() {
         run = run.with(Map.of("steps", 200, "draft.steps", 20, "maxStaleness", 90));
         start(IntStream.range(0, 10).mapToObj(i -> new Site("site-" + i, 0.5)).toArray(Site[]::new));

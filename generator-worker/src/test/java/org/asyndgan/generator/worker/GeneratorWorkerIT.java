@@ -60,6 +60,7 @@ import reactor.core.publisher.Mono;
 
 /** The life cycle of generator and sites on a real broker. Each test has a federation of its own; workers are threads. */
 @Tag("long")
+@Tag("workers")
 class GeneratorWorkerIT {
 
     private static final PrintStream STDERR = System.err;

@@ -70,6 +70,7 @@ class DenoiserTrainingTest {
 
     @Test
     @Tag("long")
+    @Tag("workers")
     void noticesMemorisationOfOnlyTheSlicesWithoutALabel() {
         // Each patient has a slice with a body of its own, and the same labelled slice as all others.
         RunSettings run = LONG_RUN.with("image.body", true);
@@ -206,6 +207,7 @@ class DenoiserTrainingTest {
 
     @Test
     @Tag("long")
+    @Tag("workers")
     void failsItsOwnCheckWithTheGuardOff() {
         DenoiserPlan unguarded = plan(LONG_RUN, patients(10)).with(new DenoiserGuard(5, false));
 
@@ -222,6 +224,7 @@ class DenoiserTrainingTest {
 
     @Test
     @Tag("long")
+    @Tag("workers")
     void keepsEarlierWeightsAndDoesNotReconstructItsPatientsWithTheGuardOn() {
         // A site's random numbers derive from the run file's text, which only a released format keeps constant.
         RunSettings hostile = LONG_RUN.with("image.symmetry", "NONE").with(Migrations.impliedSettings(2));

@@ -90,12 +90,14 @@ class MaskLibraryTest {
 
     @Test
     @Tag("long")
+    @Tag("workers")
     void holdsFourTimesMoreMasksThanFitItsHeap() throws Exception {
         assertThat(exitCodeWithSmallHeap(20, 256)).isZero();
     }
 
     @Test
     @Tag("long")
+    @Tag("workers")
     void holdsAHundredThousandMasksOfAHundredSitesInAHeapOf32MiB() throws Exception {
         assertThat(exitCodeWithSmallHeap(1000, 32)).isZero();
     }

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Trains the demo's GAN and U-Net with the demo's settings, but without Kafka, copy checks and baselines. */
 @Tag("long")
+@Tag("quality")
 @Timeout(value = 2, unit = TimeUnit.HOURS)
 class DemoQualityIT {
 

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 
 /** Heads on a black background, each with a faint lesion that fades out across its outline. */
 @Tag("long")
+@Tag("quality")
 class FaintLesionsTest {
 
     private static final int SIDE = 32;

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 
 /** Drawn PET of a body with an SUV of 0.8, a liver of about 2.5, and a lesion of about 12, far above the channel's range. */
 @Tag("long")
+@Tag("quality")
 class HotLesionsTest {
 
     private static final int SIDE = 32;

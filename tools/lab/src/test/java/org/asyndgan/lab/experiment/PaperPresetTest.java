@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 
 /** Measures whether the images follow their masks, because a U-Net's Dice can pass blobs and grids. */
 @Tag("long")
+@Tag("quality")
 class PaperPresetTest {
 
     private static final RunSettings RUN = Preset.PAPER
