@@ -182,7 +182,7 @@ public record DatasetValidation(Map<String, SiteScore> scores, Map<String, Inten
 
     private String whyUnvalidated() {
         if (sites == 0) {
-            return "no site was asked to score a U-Net from it, because the run has --segmentation-rounds 0 or these are further cases. A site can get that score with `asyndgan evaluate`.";
+            return "no site was asked to score a U-Net from it, because the run has --segmentation-rounds 0 or these are further cases. A site can get that score with the command evaluate.";
         }
         if (scores.isEmpty()) {
             return "no site has reported a score for it on real patients. A score needs five patients with a finding.";

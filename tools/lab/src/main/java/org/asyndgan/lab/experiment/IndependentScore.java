@@ -11,6 +11,9 @@ import java.util.List;
  */
 record IndependentScore(int dimensions, List<Double> synthetic, List<Double> real) {
 
+    /** As in {@code infra/monai/train.py}. Below it, a ratio compares two networks that guess. */
+    private static final double MIN_REAL_DICE = 0.1;
+
     IndependentScore {
         synthetic = List.copyOf(synthetic);
         real = List.copyOf(real);
@@ -28,9 +31,9 @@ record IndependentScore(int dimensions, List<Double> synthetic, List<Double> rea
         return mean(real);
     }
 
-    /** NaN if the real cases have taught nothing. */
+    /** NaN if the real cases have taught too little. */
     double ratio() {
-        return realDice() > 0 ? syntheticDice() / realDice() : Double.NaN;
+        return realDice() >= MIN_REAL_DICE ? syntheticDice() / realDice() : Double.NaN;
     }
 
     private static double mean(List<Double> dice) {

@@ -31,7 +31,7 @@ class RatiosTest {
 
     @Test
     void aNetworkThatHasLearntNothingPassesNoRun() {
-        var untrained = new IndependentScore(2, List.of(0.1), List.of(0.0));
+        var untrained = new IndependentScore(2, List.of(0.08), List.of(0.05));
 
         assertThat(new Ratios("ct", 0.57, 0.6, List.of(untrained)).overstatements())
                 .singleElement()
