@@ -58,7 +58,7 @@ public final class RunFlags {
             "image.mapping",
             "image.resampling",
             "image.dicomUnits",
-            "generator.keepsMeans",
+            "generator.textureOnly",
             "image.bodyCrop",
             "image.classNames",
             "image.regions",

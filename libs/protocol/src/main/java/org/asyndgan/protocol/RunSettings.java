@@ -589,8 +589,8 @@ public record RunSettings(
             boolean seesMask,
 
             @Help(
-                    "Gives each class of a refined image the mean intensity that it has in the draft, unless the refiner sees the mask")
-            boolean keepsMeans,
+                    "Keeps the refiner from changing the mean of a class or the colours of a picture, unless it sees the mask")
+            boolean textureOnly,
 
             @Help("Length of the site embedding given to the generator; 0 disables it, as in the paper")
             int siteCode,

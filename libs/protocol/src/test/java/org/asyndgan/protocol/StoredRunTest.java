@@ -44,7 +44,7 @@ class StoredRunTest {
         assertThat(run.draft().guidanceScope()).isEqualTo(GuidanceScope.ALL_LEVELS);
         assertThat(run.image().resampling()).isEqualTo(Resampling.LINEAR);
         assertThat(run.dataset().reading().units()).isEqualTo(DicomUnits.IGNORED);
-        assertThat(run.generator().keepsMeans()).isFalse();
+        assertThat(run.generator().textureOnly()).isFalse();
         assertThat(run.image().mapping()).isEqualTo(IntensityMapping.PIECEWISE_LINEAR);
     }
 

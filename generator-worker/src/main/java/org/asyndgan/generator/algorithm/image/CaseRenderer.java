@@ -17,6 +17,7 @@ import org.asyndgan.imaging.image.CaseMask;
 import org.asyndgan.imaging.image.Crop;
 import org.asyndgan.imaging.image.EightBit;
 import org.asyndgan.imaging.image.Frame;
+import org.asyndgan.imaging.image.Grey;
 import org.asyndgan.imaging.image.LabelMap;
 import org.asyndgan.imaging.image.TrainingSample;
 import org.asyndgan.networks.GeneratorPasses;
@@ -181,12 +182,17 @@ public record CaseRenderer(RunSettings run, Network network, Optional<DraftNetwo
         return inStyle(draft.isPresent() ? finished(condition, mask) : refined(condition), mask, style);
     }
 
-    /** A refiner that sees the mask is meant to add the classes that the draft lacks. */
     private FloatTensor finished(Condition condition, LabelMap mask) {
         FloatTensor refined = refined(condition);
-        return run.generator().keepsMeans() && !run.generator().seesMask()
-                ? new ClassMeans(mask).restored(refined, condition.draft().row(0))
-                : refined;
+        // A refiner that sees the mask is meant to add the classes that the draft lacks.
+        if (!run.generator().textureOnly() || run.generator().seesMask()) {
+            return refined;
+        }
+        FloatTensor enlarged = condition.draft().row(0);
+        // Sharpening each colour differently leaves fringes at the outlines, which a segmentation network learns to
+        // rely on.
+        FloatTensor textured = run.isRgb() ? enlarged.plus(1, Grey.of(refined.plus(-1, enlarged))) : refined;
+        return new ClassMeans(mask).restored(textured, enlarged);
     }
 
     private FloatTensor refined(Condition condition) {

@@ -35,7 +35,7 @@ public final class Migrations {
             Map.entry("draft.guidance", 1.6),
             Map.entry("draft.guidanceScope", "ALL_LEVELS"),
             Map.entry("draft.coupling", "LAYOUT"),
-            Map.entry("generator.keepsMeans", false),
+            Map.entry("generator.textureOnly", false),
             Map.entry("segmentation.normalization", "GENERATOR"));
 
     /** Where version 0.7.0 differed from that. */
