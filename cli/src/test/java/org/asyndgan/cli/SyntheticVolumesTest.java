@@ -421,9 +421,12 @@ class SyntheticVolumesTest {
                 StateJson.write(new RoundResult(scores, Map.of(), Map.of(), Map.of("mercy", 0), 0, false, List.of())));
 
         assertThat(printedByGenerate(local.path(), "poor"))
-                .contains("is POOR: ")
+                .contains("is POOR: ", "At site mercy")
                 .doesNotContain("nnU");
-        assertThat(folder.resolve("poor/README.md")).content().contains("is POOR: ");
+        assertThat(folder.resolve("poor/README.md"))
+                .content()
+                .contains("is POOR: ", "At 1 site")
+                .doesNotContain("mercy");
     }
 
     private String printedByGenerate(Path from, String out) {

@@ -146,7 +146,8 @@ public final class GenerateCommand implements Runnable {
                     own);
             List<Integer> values = run.image().labels();
             if (verdict.filter(DatasetValidation::isPoor).isPresent()) {
-                screen.note("The data set is in " + folder.path() + ". " + aboutRun(verdict.get()));
+                screen.note("The data set is in " + folder.path() + ". "
+                        + aboutRun(verdict.get().text()));
             } else if (own.isPresent() && Collections.max(values) >= values.size()) {
                 screen.note("The data set is in " + folder.path() + ". It keeps your label values " + values
                         + "; for nnU-Net, renumber them 0, 1, 2 and so on, also in dataset.json.");
@@ -255,10 +256,11 @@ public final class GenerateCommand implements Runnable {
                         ? "The labels were supplied by the user, and each case has the name, size, spacing and position of its label file, whatever is said above."
                         : "The masks are built from the run's new masks.")
                 + (classes.isEmpty() ? "" : " Every case contains: " + Markdown.text(String.join(", ", classes)) + ".")
-                + verdict.map(known -> " " + Markdown.text(aboutRun(known))).orElse("") + "\n";
+                + verdict.map(known -> " " + Markdown.text(aboutRun(known.anonymousText())))
+                        .orElse("") + "\n";
     }
 
-    private static String aboutRun(DatasetValidation verdict) {
-        return "The verdict on the run's own data set also concerns these cases. " + verdict.text();
+    private static String aboutRun(String verdict) {
+        return "The verdict on the run's own data set also concerns these cases. " + verdict;
     }
 }

@@ -589,7 +589,7 @@ public record RunSettings(
             boolean seesMask,
 
             @Help(
-                    "Keeps the refiner from changing the mean of a class or the colours of a picture, unless it sees the mask")
+                    "Undoes the refiner's changes to each class's mean intensity and to a picture's colours, except with generator.seesMask")
             boolean textureOnly,
 
             @Help("Length of the site embedding given to the generator; 0 disables it, as in the paper")

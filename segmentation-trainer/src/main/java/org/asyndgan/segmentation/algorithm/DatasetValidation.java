@@ -155,7 +155,7 @@ public record DatasetValidation(Map<String, SiteScore> scores, Map<String, Inten
                 + reason(
                         naming,
                         sitesWhere(intensities, IntensityVerdict.MATCH::equals),
-                        "no class's median intensity differs clearly from the real one; extremes are not compared");
+                        "no class's median intensity differs clearly from the real one; extremes and unlabelled regions are not compared");
     }
 
     private String whyPoor() {
@@ -189,7 +189,8 @@ public record DatasetValidation(Map<String, SiteScore> scores, Map<String, Inten
         }
         if (onTestPatients().isEmpty()) {
             return evidence(allScores())
-                    + " No site has five test patients with a finding, so some of the scored patients have taught the generator.";
+                    + " No site has five test patients with a finding, so some of the scored patients have taught the generator."
+                    + " For a verdict, give a site five, or test it on further patients with the command evaluate.";
         }
         return evidence(allScores())
                 + (useful().isEmpty() && poorSites().isEmpty()

@@ -8,6 +8,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.asyndgan.base.PatientMinimum;
 import org.asyndgan.imaging.mask.MaskComparison;
+import org.asyndgan.imaging.scan.IntensityMapping;
 import org.asyndgan.imaging.scan.Modality;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SampleOrigin;
@@ -228,7 +229,10 @@ public record DataCard(
             String rule = switch (channel.normalization()) {
                 case HOUNSFIELD -> "fixed window of " + channel.range(" to ") + " HU, coarser outside it";
                 case FIXED -> "fixed range of " + channel.range(" to ") + ", coarser above it";
-                case PERCENTILE -> "percentiles of each volume or picture";
+                case PERCENTILE ->
+                    run.isRgb() && run.image().mapping() == IntensityMapping.SMOOTH
+                            ? "none for 8 bits; a deeper picture is only scaled"
+                            : "percentiles of each volume or picture";
                 case NONE -> "range of the bit depth";
             };
             String unit = channel.isCt() ? "HU" : channel.isFixed() ? "the sites' unit" : "0 to 1000, no unit";

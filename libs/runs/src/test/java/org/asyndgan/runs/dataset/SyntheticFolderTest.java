@@ -318,6 +318,15 @@ class SyntheticFolderTest {
     }
 
     @Test
+    void asksForNoWindowOnColourPictures() throws IOException {
+        RunSettings colours = PICTURES.with("image.channels", List.of("R", "G", "B"));
+
+        assertThat(card(written(colours, 1)))
+                .contains("| 0 | R | none for 8 bits")
+                .doesNotContain("percentiles");
+    }
+
+    @Test
     void namesAClassThatNoMaskHas() throws IOException {
         RunSettings run = PICTURES.with(Map.of(
                 "image.labels", List.of(0, 2, 4, 6), "image.classNames", List.of("background", "a", "b", "cyst")));
