@@ -189,8 +189,7 @@ public record CaseRenderer(RunSettings run, Network network, Optional<DraftNetwo
             return refined;
         }
         FloatTensor enlarged = condition.draft().row(0);
-        // Sharpening each colour differently leaves fringes at the outlines, which a segmentation network learns to
-        // rely on.
+        // Sharpening each colour differently leaves fringes at the outlines, which a U-Net would learn.
         FloatTensor textured = run.isRgb() ? enlarged.plus(1, Grey.of(refined.plus(-1, enlarged))) : refined;
         return new ClassMeans(mask).restored(textured, enlarged);
     }
