@@ -182,7 +182,7 @@ public record DatasetValidation(Map<String, SiteScore> scores, Map<String, Inten
 
     private String whyUnvalidated() {
         if (sites == 0) {
-            return "no site was asked to score a U-Net from it, because the run has --segmentation-rounds 0 or these are further cases. A site can get that score with the command evaluate.";
+            return "no site was asked to score a U-Net from it, because the run has --segmentation-rounds 0 or these are further cases. A site can get that score with asyndgan evaluate.";
         }
         if (scores.isEmpty()) {
             return "no site has reported a score for it on real patients. A score needs five patients with a finding.";
@@ -190,7 +190,7 @@ public record DatasetValidation(Map<String, SiteScore> scores, Map<String, Inten
         if (onTestPatients().isEmpty()) {
             return evidence(allScores())
                     + " No site has five test patients with a finding, so some of the scored patients have taught the generator."
-                    + " For a verdict, give a site five, or test it on further patients with the command evaluate.";
+                    + " For a verdict, hold out five at one site, or run asyndgan evaluate on further patients.";
         }
         return evidence(allScores())
                 + (useful().isEmpty() && poorSites().isEmpty()

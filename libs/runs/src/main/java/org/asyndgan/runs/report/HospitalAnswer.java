@@ -48,7 +48,7 @@ public record HospitalAnswer(List<UNetScore> scores, Map<String, SiteScore> meas
         }
         return measuredAtSites.isEmpty()
                 ? Html.verdict(
-                        "No site has sent a score of the two. That needs fine-tuning rounds, and five test patients with a finding at the site, but it can always run asyndgan evaluate.")
+                        "No site has sent scores that compare the two. That needs fine-tuning rounds, and five test patients with a finding at the site, but it can always run asyndgan evaluate.")
                 : fromSites();
     }
 
