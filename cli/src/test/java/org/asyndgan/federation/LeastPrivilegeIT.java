@@ -571,6 +571,6 @@ class LeastPrivilegeIT {
 
     private static SiteManifest manifest(SiteId site) {
         return new SiteManifest(
-                site, "session", Participation.JOINED, 2, 2, CopyCheckStatus.OFF, /* hasDenoiser= */ false);
+                site, "session", Participation.JOINED, 2, 2, CopyCheckStatus.OFF, /* hasDenoiser= */ false, 0);
     }
 }

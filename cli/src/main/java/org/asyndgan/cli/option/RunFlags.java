@@ -74,6 +74,7 @@ public final class RunFlags {
             "draft.pretrained",
             "draft.guidance",
             "draft.guidanceScope",
+            "draft.minSteps",
             "draft.coupling",
             "generator.width",
             "generator.siteCode",

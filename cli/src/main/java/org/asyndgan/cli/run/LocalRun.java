@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.asyndgan.base.CodedException;
 import org.asyndgan.base.LazyList;
@@ -203,11 +204,11 @@ public final class LocalRun {
         long draftSteps = run.draftSteps();
         if (draftSteps > 0) {
             screen.stage("The generator learns to draft an image for a mask, from the denoisers' answers");
-            showSteps(0, draftSteps);
+            showSteps(0, draftSteps, () -> recorder.draftLength().orElse(draftSteps));
         }
         screen.stage("The generator learns " + (draftSteps > 0 ? "to refine its drafts" : "to make an image for a mask")
                 + ", from the gradients of the sites' discriminators");
-        showSteps(draftSteps, run.steps());
+        showSteps(draftSteps, run.steps(), () -> run.steps() - draftSteps);
         screen.stage("The generator makes the synthetic images");
         await(() -> {
             recorder.showPublishing(screen);
@@ -215,10 +216,11 @@ public final class LocalRun {
         });
     }
 
-    private void showSteps(long from, long to) {
+    private void showSteps(long from, long to, LongSupplier length) {
         String unit = run.mode().name().toLowerCase(Locale.ROOT) + " steps";
         await(() -> {
-            screen.progress(unit, Math.max(0, Math.min(to, recorder.step()) - from), to - from, "");
+            long total = length.getAsLong();
+            screen.progress(unit, Math.clamp(recorder.step() - from, 0, total), total, "");
             return hasReached(to);
         });
     }

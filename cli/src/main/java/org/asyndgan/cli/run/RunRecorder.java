@@ -2,6 +2,7 @@ package org.asyndgan.cli.run;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
@@ -11,6 +12,7 @@ import org.asyndgan.protocol.RunEvent;
 import org.asyndgan.protocol.RunEvent.MasksMade;
 import org.asyndgan.protocol.RunEvent.Published;
 import org.asyndgan.protocol.RunEvent.Round;
+import org.asyndgan.protocol.RunEvent.Stepped;
 import org.asyndgan.protocol.RunEvent.Trained;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.runs.plan.LocalData;
@@ -65,6 +67,11 @@ final class RunRecorder implements RunEvent.Listener {
 
     long step() {
         return watch.step();
+    }
+
+    /** Empty until the generator has started. */
+    Optional<Long> draftLength() {
+        return watch.latest(Stepped.class).map(Stepped::draftLength);
     }
 
     boolean areDenoisersBegun() {

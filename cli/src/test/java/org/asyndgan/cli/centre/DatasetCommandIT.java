@@ -89,7 +89,7 @@ class DatasetCommandIT {
         LinkSettings link = TestRun.newFederation();
         RunSettings run = RunSettings.DEFAULT.with("image.size", 8);
         SiteId site = TestRun.MERCY;
-        var joined = new FoldRecord.MemberChange(site, FoldRecord.Status.JOINED, 1, CopyCheckStatus.OFF, 1, false);
+        var joined = new FoldRecord.MemberChange(site, FoldRecord.Status.JOINED, 1, CopyCheckStatus.OFF, 1, false, 0);
         var low = new SiteScore(0.3, 0.8, false, List.of());
         RunAdmin.open(link, run, List.of(site));
         try (var generator = new GeneratorLink(link, run, List.of(site));

@@ -204,8 +204,8 @@ class SitePageIT {
                 stack.broker().start();
                 script.say("done");
                 script.await("ready for the finish");
-                var joined =
-                        new FoldRecord.MemberChange(MERCY, FoldRecord.Status.JOINED, 1, CopyCheckStatus.OFF, 1, false);
+                var joined = new FoldRecord.MemberChange(
+                        MERCY, FoldRecord.Status.JOINED, 1, CopyCheckStatus.OFF, 1, false, 0);
                 generator.commit(
                         new FoldRecord(
                                 new GeneratorVersion(1, 2),

@@ -52,7 +52,7 @@ class TrainingWatchTest {
 
     @Test
     void countsTheSteps() {
-        watch.see(new Stepped(1));
+        watch.see(new Stepped(1, 0));
         assertThat(watch.step()).isOne();
     }
 

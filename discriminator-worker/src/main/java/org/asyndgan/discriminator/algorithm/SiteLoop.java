@@ -390,7 +390,9 @@ public final class SiteLoop {
 
     private void present() {
         CopyCheckStatus copies = copyCheck.map(CopyCheck::status).orElse(CopyCheckStatus.OFF);
-        outbox.present(discriminator.masks().manifest(session, participation, copies, denoiser.isLoaded()));
+        outbox.present(discriminator
+                .masks()
+                .manifest(session, participation, copies, denoiser.isLoaded(), denoiser.keptSteps()));
     }
 
     private boolean isJoined() {

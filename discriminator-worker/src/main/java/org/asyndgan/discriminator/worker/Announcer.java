@@ -134,7 +134,7 @@ final class Announcer {
         SiteManifest manifest(SiteId site, String session) {
             return hasCopyAlarm
                     ? new SiteManifest(
-                            site, session, participation, 0, 0, CopyCheckStatus.ALARM, /* hasDenoiser= */ false)
+                            site, session, participation, 0, 0, CopyCheckStatus.ALARM, /* hasDenoiser= */ false, 0)
                     : SiteManifest.stateOnly(site, session, participation);
         }
     }

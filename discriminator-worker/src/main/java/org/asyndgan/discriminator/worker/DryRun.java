@@ -40,6 +40,7 @@ import org.asyndgan.imaging.problem.Warning;
 import org.asyndgan.kafka.codec.Topics;
 import org.asyndgan.kafka.log.LinkSettings;
 import org.asyndgan.networks.RunNetworks;
+import org.asyndgan.protocol.DraftLength;
 import org.asyndgan.protocol.Participation;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SharedMask;
@@ -138,7 +139,8 @@ final class DryRun {
                 UUID.randomUUID().toString(),
                 Participation.JOINED,
                 properties.initialCopyCheck(),
-                plan.obstacle().isEmpty());
+                plan.obstacle().isEmpty(),
+                plan.obstacle().isEmpty() ? DraftLength.reported(run, plan.steps()) : 0);
         Optional<String> violation = policyViolation(images, masks);
         try {
             String verdict = violation.orElse("The run is within the site's policy.");
@@ -315,6 +317,9 @@ final class DryRun {
                         + " checks, the site would answer at most " + SiteDenoiser.maxAnswers(run)
                         + " draft batches with denoised images. From these the centre can generate images like the"
                         + " site's for any of its masks, and may tell which patients were trained on."
+                        + (run.draft().minSteps() > 0
+                                ? " It would also say how many of those steps its guard has kept, rounded up to hundreds."
+                                : "")
                         + " --withhold-denoiser leaves this stage out.");
     }
 

@@ -98,7 +98,8 @@ final class GeneratorTelemetry implements GeneratorObserver {
                 .with("batchSize", run.batchSize())
                 .with(TrainingIdentity.ENGINE, Engine.fingerprint())
                 .with("java", Runtime.version())
-                .publishing(new Stepped(generator.version().step()))
+                .publishing(new Stepped(
+                        generator.version().step(), generator.state().draftLength(run)))
                 .emit();
         steps.reportSites(generator);
     }

@@ -91,14 +91,14 @@ final class StepTelemetry {
     }
 
     private void drafted(FoldRecord record, CentralGenerator generator) {
-        stepEvent(DRAFTED, record)
-                .with("draftSteps", run.draftSteps())
+        stepEvent(DRAFTED, record, generator)
+                .with("draftSteps", generator.state().draftLength(run))
                 .with("loss", generator.draftLoss())
                 .emit();
     }
 
     private void stepped(FoldRecord record, Map<SiteId, SiteReport> reports, CentralGenerator generator) {
-        Telemetry.Event event = stepEvent(STEPPED, record)
+        Telemetry.Event event = stepEvent(STEPPED, record, generator)
                 .with("learningRate", generator.state().learningRate(run));
         record.folds().stream()
                 .map(fold -> fold.batch().site())
@@ -108,12 +108,12 @@ final class StepTelemetry {
         event.emit();
     }
 
-    private Telemetry.Event stepEvent(EventType type, FoldRecord record) {
+    private Telemetry.Event stepEvent(EventType type, FoldRecord record, CentralGenerator generator) {
         long step = record.made().step();
         return telemetry
                 .event(type)
                 .step(step)
-                .publishing(new Stepped(step))
+                .publishing(new Stepped(step, generator.state().draftLength(run)))
                 .with("steps", run.steps())
                 .with("stepsPerSecond", pace.perSecond())
                 .with("millis", millisSince(pollStartNanos));

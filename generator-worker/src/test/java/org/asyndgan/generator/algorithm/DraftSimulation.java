@@ -12,6 +12,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -23,8 +24,10 @@ import org.asyndgan.fixture.MemorySnapshots;
 import org.asyndgan.fixture.UnpaddedMasks;
 import org.asyndgan.generator.algorithm.dataset.GeneratorFile;
 import org.asyndgan.generator.algorithm.folding.CentralGenerator;
+import org.asyndgan.generator.algorithm.folding.Contribution;
 import org.asyndgan.generator.algorithm.folding.GeneratorObserver;
 import org.asyndgan.generator.algorithm.folding.GeneratorSnapshot;
+import org.asyndgan.generator.algorithm.folding.Member;
 import org.asyndgan.generator.algorithm.image.CaseRenderer;
 import org.asyndgan.generator.algorithm.image.Style;
 import org.asyndgan.imaging.image.CaseMask;
@@ -127,6 +130,49 @@ class DraftSimulation {
         assertThat(Grey.isGrey(render(bright, 1).get(0).image(), 0)).isTrue();
         assertThat(Grey.isGrey(render(dark, 1).get(0).image(), 0.01)).isFalse();
         assertThat(savedWithout(Set.of(), folder).style(bright.id)).contains(generator.style(bright.id));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ASYNC, 1, 1, 4", "ASYNC, 4, 6, 6", "ASYNC, 4, 2147483647, 12", "SYNC, 8, 12, 12"})
+    void foldsAsManyDraftAnswersAsTheKeptStepsNeedWithinItsBounds(FoldMode mode, int first, int second, int answers) {
+        run = run.with(Map.of("mode", mode, "draft.minSteps", 4));
+        bright.keptSteps = first;
+        dark.keptSteps = second;
+        start(bright, dark);
+        runTo(18);
+
+        assertThat(foldsOf(Member::draft)).isEqualTo(answers);
+        assertThat(foldsOf(Member::contribution)).isEqualTo(mode == FoldMode.SYNC ? 12 : 6);
+    }
+
+    @Test
+    void lengthensTheDraftForALateSiteAndReplaysItsEarlyEnd() {
+        run = run.with(Map.of("draft.minSteps", 4, "quorum", 1));
+        bright.keptSteps = 5;
+        dark.keptSteps = 10;
+        start(bright);
+        runTo(2);
+        dark.join();
+        loop.snapshot();
+        restart();
+        runTo(18);
+        long checksum = generator.checksum();
+
+        snapshots = new MemorySnapshots();
+        restart();
+
+        assertThat(foldsOf(Member::draft)).isEqualTo(9);
+        assertThat(generator.checksum()).isEqualTo(checksum);
+        assertThat(RunAudit.of(run, log.generatorEnd(() -> 0)))
+                .extracting(RunAudit::lost, RunAudit::foldedTwice, RunAudit::refused)
+                .containsOnly(0L);
+    }
+
+    private long foldsOf(Function<Member, Contribution> stage) {
+        return generator.members().values().stream()
+                .map(stage)
+                .mapToLong(Contribution::gradients)
+                .sum();
     }
 
     @ParameterizedTest
@@ -675,6 +721,7 @@ class DraftSimulation {
         double red;
         boolean wantsGrain;
         boolean hasDenoiser = true;
+        int keptSteps;
         boolean isSilent;
         ToDoubleFunction<SyntheticBatch> error = batch -> 0;
 
@@ -697,7 +744,7 @@ class DraftSimulation {
         }
 
         void present(Participation state) {
-            end.present(new SiteManifest(id, "s", state, masks, masks, CopyCheckStatus.OFF, hasDenoiser));
+            end.present(new SiteManifest(id, "s", state, masks, masks, CopyCheckStatus.OFF, hasDenoiser, keptSteps));
         }
 
         void answer() {

@@ -105,7 +105,8 @@ final class ScriptedSite implements WorkerRole, RunSelection {
                 1,
                 1,
                 CopyCheckStatus.OFF,
-                /* hasDenoiser= */ false));
+                /* hasDenoiser= */ false,
+                0));
         link.startAt(link.answered());
         calls.add("open " + context.run().name());
         return new Answering(link, context.run().name());

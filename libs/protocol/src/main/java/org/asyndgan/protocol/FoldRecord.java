@@ -93,9 +93,16 @@ public record FoldRecord(
      * @param copyCheck all statuses that the site has reported in this run, {@linkplain CopyCheckStatus#and combined}
      * @param masksEnd offset after the last mask in use, in the site's mask topic
      * @param hasDenoiser whether the site answers draft batches
+     * @param keptSteps of that denoiser; see {@link DraftLength}
      */
     public record MemberChange(
-            SiteId site, Status status, int images, CopyCheckStatus copyCheck, long masksEnd, boolean hasDenoiser) {}
+            SiteId site,
+            Status status,
+            int images,
+            CopyCheckStatus copyCheck,
+            long masksEnd,
+            boolean hasDenoiser,
+            int keptSteps) {}
 
     /** Status of a site. */
     public enum Status {

@@ -12,8 +12,12 @@ public sealed interface RunEvent {
         void accept(RunEvent event);
     }
 
-    /** The generator has started at this step, or has taken it. */
-    record Stepped(long step) implements RunEvent {}
+    /**
+     * The generator has started at this step, or has taken it.
+     *
+     * @param draftLength see {@link DraftLength}
+     */
+    record Stepped(long step, long draftLength) implements RunEvent {}
 
     /** The generator has learnt of a change in a site's participation. */
     record SiteChanged(SiteId site, Participation participation) implements RunEvent {}

@@ -306,6 +306,11 @@ public record RunSettings(
         return segmentation.rounds() + 1;
     }
 
+    /** The answers that one step folds if this many sites give them. An async step usually folds one. */
+    public int answersPerStep(int sites) {
+        return mode == FoldMode.SYNC ? sites : 1;
+    }
+
     /** The number of first steps that train the draft network; 0 unless the generator is the refiner. */
     public long draftSteps() {
         if (generator.kind() != GeneratorKind.REFINER) {
@@ -542,6 +547,10 @@ public record RunSettings(
             long steps,
 
             @Help(
+                    "Lets the draft end early, but not before this step, if the guards have kept few of the denoisers' steps. With 0, it takes all its steps")
+            long minSteps,
+
+            @Help(
                     "Maximum number of steps for which each site trains each half of its denoiser. A site takes at most 50 per patient. 0 means as many as the draft has")
             long siteSteps,
 
@@ -567,6 +576,7 @@ public record RunSettings(
             require(pretrained.matches("[0-9a-f]{64}"), "draft.pretrained must be a SHA-256 checksum in lower case");
             requireRange("draft.guidance", guidance, 1, GuidanceScope.MAX_STRENGTH);
             requireRange("draft.steps", steps, 0, MAX_STEPS);
+            requireRange("draft.minSteps", minSteps, 0, MAX_STEPS);
             requireRange("draft.siteSteps", siteSteps, 0, MAX_STEPS);
         }
     }

@@ -7,6 +7,7 @@ package org.asyndgan.protocol;
  * @param images n_j, real training images at the site; 1 … {@code masks}, or 0 in a {@link #stateOnly} manifest
  * @param copyCheck the status of the copy check since the site last joined
  * @param hasDenoiser whether the site answers draft batches
+ * @param keptSteps how long that denoiser's weights were trained, as {@link DraftLength#reported}; 0 without one
  */
 public record SiteManifest(
         SiteId site,
@@ -15,7 +16,8 @@ public record SiteManifest(
         int images,
         int masks,
         CopyCheckStatus copyCheck,
-        boolean hasDenoiser) {
+        boolean hasDenoiser,
+        int keptSteps) {
 
     public SiteManifest {
         boolean isStateOnly = images == 0 && masks == 0 && !participation.is(ParticipationState.JOINED);
@@ -27,7 +29,7 @@ public record SiteManifest(
 
     /** Creates a manifest that omits the site's data and settings. Before approval, a site sends only this kind. */
     public static SiteManifest stateOnly(SiteId site, String session, Participation participation) {
-        return new SiteManifest(site, session, participation, 0, 0, CopyCheckStatus.OFF, /* hasDenoiser= */ false);
+        return new SiteManifest(site, session, participation, 0, 0, CopyCheckStatus.OFF, /* hasDenoiser= */ false, 0);
     }
 
     /** Whether only {@link #participation} is meaningful; the other values of earlier manifests then still apply. */

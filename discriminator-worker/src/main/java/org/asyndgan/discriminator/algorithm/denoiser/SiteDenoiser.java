@@ -7,6 +7,7 @@ import org.asyndgan.base.CodedException;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.discriminator.algorithm.gradient.Responder;
+import org.asyndgan.protocol.DraftLength;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SiteAnswer;
 import org.asyndgan.protocol.SiteCorrection;
@@ -39,12 +40,19 @@ public final class SiteDenoiser implements Responder, AutoCloseable {
     public void load(DenoiserTraining training) {
         close();
         DenoiserPlan plan = training.plan();
-        loaded = training.passed().map(trained -> new Loaded(plan.run(), plan.open(trained), trained.fingerprint()));
+        loaded = training.passed()
+                .map(trained -> new Loaded(plan.run(), plan.open(trained), trained.fingerprint(), trained.keptStep()));
     }
 
     /** Whether the site answers draft batches. */
     public boolean isLoaded() {
         return loaded.isPresent();
+    }
+
+    /** What the centre learns about the length of the training; 0 without a denoiser. */
+    public int keptSteps() {
+        return loaded.map(own -> DraftLength.reported(own.run(), own.keptStep()))
+                .orElse(0);
     }
 
     /** Identifies the weights; 0 if there are none. */
@@ -137,7 +145,7 @@ public final class SiteDenoiser implements Responder, AutoCloseable {
         latest = Optional.empty();
     }
 
-    private record Loaded(RunSettings run, SliceDenoiser denoiser, long fingerprint) {}
+    private record Loaded(RunSettings run, SliceDenoiser denoiser, long fingerprint, long keptStep) {}
 
     private record Denoised(SyntheticBatch batch, List<DraftSlice> noisy, FloatTensor images) {}
 }

@@ -238,8 +238,12 @@ public final class SharedMasks {
     }
 
     public SiteManifest manifest(
-            String session, Participation participation, CopyCheckStatus copyCheck, boolean hasDenoiser) {
-        return new SiteManifest(site, session, participation, images(), count(), copyCheck, hasDenoiser);
+            String session,
+            Participation participation,
+            CopyCheckStatus copyCheck,
+            boolean hasDenoiser,
+            int keptSteps) {
+        return new SiteManifest(site, session, participation, images(), count(), copyCheck, hasDenoiser, keptSteps);
     }
 
     /** Returns a hexadecimal hash of the mask ids and all real samples. The hash never leaves the site. */

@@ -18,11 +18,11 @@ import org.asyndgan.protocol.SiteId;
 final class AsyncPolicy implements FoldPolicy {
 
     private final FairScheduler scheduler;
-    private final GeneratorKind kind;
+    private final RunSettings run;
 
     AsyncPolicy(RunSettings run) {
         this.scheduler = new FairScheduler(run);
-        this.kind = run.generator().kind();
+        this.run = run;
     }
 
     @Override
@@ -47,7 +47,7 @@ final class AsyncPolicy implements FoldPolicy {
      */
     @Override
     public int maxFolds() {
-        return kind == GeneratorKind.TRANSPOSED ? Integer.MAX_VALUE : 1;
+        return run.generator().kind() == GeneratorKind.TRANSPOSED ? Integer.MAX_VALUE : 1;
     }
 
     @Override
@@ -75,11 +75,11 @@ final class AsyncPolicy implements FoldPolicy {
     }
 
     /** The draft batches that are needed beyond the open ones, given that each step folds one. */
-    private static long missingDraftBatches(RunState state) {
+    private long missingDraftBatches(RunState state) {
         long open = state.members().keySet().stream()
                 .filter(state::isActive)
                 .mapToLong(site -> state.openOf(site).size())
                 .sum();
-        return state.draftSteps() - state.version().step() - open;
+        return state.draftLength(run) - state.version().step() - open;
     }
 }

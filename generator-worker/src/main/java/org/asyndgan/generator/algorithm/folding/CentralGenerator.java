@@ -156,8 +156,9 @@ public final class CentralGenerator implements AutoCloseable {
 
     private void foldIntoDraft(FoldStep step) {
         Drafts own = drafts.orElseThrow();
-        Map<SiteId, Double> shares = state.with(step.record().members()).draftShares(run.weighting());
-        double progress = (double) version().step() / state.draftSteps();
+        RunState joined = state.with(step.record().members());
+        Map<SiteId, Double> shares = joined.draftShares(run.weighting());
+        double progress = Math.min(1, (double) version().step() / joined.draftLength(run));
         step.record().drops().forEach(drop -> own.training.drop(drop.batch()));
         for (Fold fold : step.record().folds()) {
             own.training.fold(fold.batch(), step.corrections().get(fold.batch()).values(), shares, progress);

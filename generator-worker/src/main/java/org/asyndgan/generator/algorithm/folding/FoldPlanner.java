@@ -140,8 +140,7 @@ public final class FoldPlanner {
                 ? answers.drainGradients(policy.maxFolds())
                 : List.of();
         List<Fold> folds = folds(due, state);
-        GeneratorVersion made =
-                folds.isEmpty() ? state.version() : state.version().next();
+        GeneratorVersion made = folds.isEmpty() ? state.version() : state.nextVersion(run);
         if (state.stage() == RunStage.DRAFTING && made.step() == state.draftSteps()) {
             answers.dropDraftAnswers();
         }

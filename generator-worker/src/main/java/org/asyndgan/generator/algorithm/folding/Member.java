@@ -17,6 +17,7 @@ import org.asyndgan.protocol.RunStage;
  * @param copyCheck the combination of all copy check statuses that the site has reported in this run
  * @param masksEnd offset after the site's last mask that is used for training
  * @param hasDenoiser whether it answers draft batches
+ * @param keptSteps the most that it has reported for its denoiser, so that the draft's end never moves before the current step
  * @param since step at which it first joined
  * @param until if its status does not allow the use of its masks, the last step at which it did
  * @param nextSequence number of its next batch
@@ -30,6 +31,7 @@ public record Member(
         CopyCheckStatus copyCheck,
         long masksEnd,
         boolean hasDenoiser,
+        int keptSteps,
         long since,
         long until,
         long nextSequence,
@@ -50,6 +52,7 @@ public record Member(
                 change.copyCheck(),
                 change.masksEnd(),
                 change.hasDenoiser(),
+                Math.max(change.keptSteps(), before.map(Member::keptSteps).orElse(0)),
                 before.map(Member::since).orElse(step),
                 wasOutOfUse ? before.get().until() : step,
                 before.map(Member::nextSequence).orElse(0L),
@@ -95,6 +98,17 @@ public record Member(
 
     private Member with(long next, SortedMap<Long, Long> batches, Contribution ofDraft, Contribution folded) {
         return new Member(
-                status, images, copyCheck, masksEnd, hasDenoiser, since, until, next, batches, ofDraft, folded);
+                status,
+                images,
+                copyCheck,
+                masksEnd,
+                hasDenoiser,
+                keptSteps,
+                since,
+                until,
+                next,
+                batches,
+                ofDraft,
+                folded);
     }
 }

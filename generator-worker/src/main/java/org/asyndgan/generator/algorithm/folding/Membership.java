@@ -115,7 +115,13 @@ final class Membership {
         SiteManifest manifest = manifests.get(site);
         long masksEnd = generator.masks().end(site);
         var change = new MemberChange(
-                site, Status.JOINED, manifest.images(), copyChecks.get(site), masksEnd, manifest.hasDenoiser());
+                site,
+                Status.JOINED,
+                manifest.images(),
+                copyChecks.get(site),
+                masksEnd,
+                manifest.hasDenoiser(),
+                manifest.keptSteps());
         return statusOf(site) == Status.JOINED ? Optional.of(change) : Optional.empty();
     }
 
@@ -123,7 +129,9 @@ final class Membership {
         Member member = generator.members().get(site);
         var copyCheck = member.copyCheck().and(copyChecks.getOrDefault(site, member.copyCheck()));
         boolean hasDenoiser = manifests.containsKey(site) ? manifests.get(site).hasDenoiser() : member.hasDenoiser();
-        var change = new MemberChange(site, statusOf(site), member.images(), copyCheck, member.masksEnd(), hasDenoiser);
+        int keptSteps = manifests.containsKey(site) ? manifests.get(site).keptSteps() : member.keptSteps();
+        var change = new MemberChange(
+                site, statusOf(site), member.images(), copyCheck, member.masksEnd(), hasDenoiser, keptSteps);
         return change.status() == member.status()
                         && hasDenoiser == member.hasDenoiser()
                         && copyCheck == member.copyCheck()

@@ -2,6 +2,7 @@ package org.asyndgan.generator.algorithm.folding;
 
 import java.util.Collections;
 import java.util.HashSet;
+import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -14,6 +15,7 @@ import java.util.stream.Collectors;
 import org.asyndgan.base.method.GeneratorKind;
 import org.asyndgan.networks.RunNetworks;
 import org.asyndgan.protocol.BatchId;
+import org.asyndgan.protocol.DraftLength;
 import org.asyndgan.protocol.FoldMode;
 import org.asyndgan.protocol.FoldRecord;
 import org.asyndgan.protocol.FoldRecord.MemberChange;
@@ -31,7 +33,7 @@ import org.asyndgan.protocol.SiteWeighting;
  * @param members every site that has ever joined, sorted by name
  * @param positions next offset to read in each site's gradient topic
  * @param engine fingerprint of the engine that computes the next step; empty before the first record
- * @param draftSteps number of first steps that train the draft network; 0 in a run without a draft
+ * @param draftSteps the step at which the refiner begins, even if the draft {@linkplain #draftLength ends early}; 0 in a run without a draft
  * @param revision number of records that have changed members since the latest step
  */
 public record RunState(
@@ -84,6 +86,22 @@ public record RunState(
 
     public RunStage stage() {
         return members.isEmpty() ? RunStage.JOINING : RunStage.after(version.step(), draftSteps);
+    }
+
+    /** The steps that the draft takes with the denoisers of the sites that have joined so far. */
+    public long draftLength(RunSettings run) {
+        IntSummaryStatistics kept = members.values().stream()
+                .mapToInt(Member::keptSteps)
+                .filter(steps -> steps > 0)
+                .summaryStatistics();
+        return DraftLength.of(run, (int) kept.getCount(), kept.getSum());
+    }
+
+    /** The version after the next step. The draft's last step skips the numbers that it has not needed. */
+    GeneratorVersion nextVersion(RunSettings run) {
+        GeneratorVersion next = version.next();
+        boolean endsDraft = version.step() < draftSteps && next.step() >= draftLength(run);
+        return endsDraft ? new GeneratorVersion(version.epoch(), draftSteps) : next;
     }
 
     /** The number of sites whose own style the draft network has learnt, even if they have withdrawn since. */

@@ -113,7 +113,7 @@ class SyntheticDatasetTest {
     @Test
     void mixesTheSitesByTheirSharesAndNotByTheirMasks() {
         memberChanges.add(new FoldRecord.MemberChange(
-                MERCY, FoldRecord.Status.LEFT, 1, CopyCheckStatus.OFF, 3, /* hasDenoiser= */ false));
+                MERCY, FoldRecord.Status.LEFT, 1, CopyCheckStatus.OFF, 3, /* hasDenoiser= */ false, 0));
 
         publishSamples(0);
 
@@ -124,7 +124,7 @@ class SyntheticDatasetTest {
     @ValueSource(strings = {"SUSPENDED", "REVOKED"})
     void hasNeitherMasksNorStyleOfAnExcludedSite(FoldRecord.Status status) {
         memberChanges.add(
-                new FoldRecord.MemberChange(MERCY, status, 3, CopyCheckStatus.OFF, 3, /* hasDenoiser= */ false));
+                new FoldRecord.MemberChange(MERCY, status, 3, CopyCheckStatus.OFF, 3, /* hasDenoiser= */ false, 0));
 
         SampleOrigin origin = publishSamples(3).get(0).get(0).origin();
 
@@ -154,7 +154,7 @@ class SyntheticDatasetTest {
     void countsTheSitesByTheResultOfTheirCopyCheck() {
         join(MERCY);
         memberChanges.add(new FoldRecord.MemberChange(
-                NORTH, FoldRecord.Status.JOINED, 1, CopyCheckStatus.NO_ALARM, 1, /* hasDenoiser= */ false));
+                NORTH, FoldRecord.Status.JOINED, 1, CopyCheckStatus.NO_ALARM, 1, /* hasDenoiser= */ false, 0));
         assertThat(publishSamples(0).get(0).get(0).origin())
                 .isEqualTo(new SampleOrigin(
                         1,
@@ -168,7 +168,7 @@ class SyntheticDatasetTest {
                         List.of()));
 
         memberChanges.add(new FoldRecord.MemberChange(
-                NORTH, FoldRecord.Status.LEFT, 1, CopyCheckStatus.ALARM, 1, /* hasDenoiser= */ false));
+                NORTH, FoldRecord.Status.LEFT, 1, CopyCheckStatus.ALARM, 1, /* hasDenoiser= */ false, 0));
         assertThat(publishSamples(0).get(0).get(0).origin())
                 .isEqualTo(new SampleOrigin(
                         1,
@@ -288,7 +288,7 @@ class SyntheticDatasetTest {
 
     private void join(SiteId site) {
         memberChanges.add(new FoldRecord.MemberChange(
-                site, FoldRecord.Status.JOINED, 1, CopyCheckStatus.OFF, 1, /* hasDenoiser= */ false));
+                site, FoldRecord.Status.JOINED, 1, CopyCheckStatus.OFF, 1, /* hasDenoiser= */ false, 0));
     }
 
     private List<List<SyntheticSample>> publishSamples(int count) {

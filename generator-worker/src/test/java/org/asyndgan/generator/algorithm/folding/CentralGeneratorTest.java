@@ -150,7 +150,7 @@ public class CentralGeneratorTest {
     }
 
     public static FoldStep changing(SiteId site, FoldRecord.Status status, int masks, BatchId... batches) {
-        var change = new MemberChange(site, status, masks, CopyCheckStatus.OFF, masks, /* hasDenoiser= */ false);
+        var change = new MemberChange(site, status, masks, CopyCheckStatus.OFF, masks, /* hasDenoiser= */ false, 0);
         var record = new FoldRecord(
                 GeneratorVersion.INITIAL, List.of(), List.of(), List.of(change), List.of(batches), Map.of(), 0);
         return new FoldStep(record, Map.of());

@@ -65,8 +65,9 @@ class FoldPlannerTest {
         FoldRecord record = next().orElseThrow();
         assertThat(record.members())
                 .containsExactly(
-                        new MemberChange(MERCY, Status.JOINED, 1, CopyCheckStatus.OFF, 1, /* hasDenoiser= */ false),
-                        new MemberChange(ST_MARY, Status.JOINED, 3, CopyCheckStatus.OFF, 3, /* hasDenoiser= */ false));
+                        new MemberChange(MERCY, Status.JOINED, 1, CopyCheckStatus.OFF, 1, /* hasDenoiser= */ false, 0),
+                        new MemberChange(
+                                ST_MARY, Status.JOINED, 3, CopyCheckStatus.OFF, 3, /* hasDenoiser= */ false, 0));
         assertThat(record.batches()).containsExactly(id(MERCY, 0), id(ST_MARY, 0));
     }
 
@@ -130,7 +131,7 @@ class FoldPlannerTest {
     private void presentCopyCheck(CopyCheckStatus status) {
         log.of(MERCY)
                 .manifests
-                .add(new SiteManifest(MERCY, "s", Participation.JOINED, 1, 1, status, /* hasDenoiser= */ false));
+                .add(new SiteManifest(MERCY, "s", Participation.JOINED, 1, 1, status, /* hasDenoiser= */ false, 0));
     }
 
     @Test
@@ -140,14 +141,14 @@ class FoldPlannerTest {
         log.of(MERCY)
                 .manifests
                 .add(new SiteManifest(
-                        MERCY, "s", Participation.JOINED, 1, 1, CopyCheckStatus.OFF, /* hasDenoiser= */ false));
+                        MERCY, "s", Participation.JOINED, 1, 1, CopyCheckStatus.OFF, /* hasDenoiser= */ false, 0));
         next();
 
         presentStateOnly(MERCY, ParticipationState.FAILED);
 
         assertThat(next().orElseThrow().members())
                 .containsExactly(
-                        new MemberChange(MERCY, Status.LEFT, 1, CopyCheckStatus.OFF, 1, /* hasDenoiser= */ false));
+                        new MemberChange(MERCY, Status.LEFT, 1, CopyCheckStatus.OFF, 1, /* hasDenoiser= */ false, 0));
     }
 
     @Test
@@ -408,7 +409,7 @@ class FoldPlannerTest {
         @Test
         void thatClaimsMoreImagesThanMasks() {
             assertThatThrownBy(() -> new SiteManifest(
-                            MERCY, "s", Participation.JOINED, 9, 8, CopyCheckStatus.OFF, /* hasDenoiser= */ false))
+                            MERCY, "s", Participation.JOINED, 9, 8, CopyCheckStatus.OFF, /* hasDenoiser= */ false, 0))
                     .hasMessageContainingAll("mercy", "9 images", "8 masks");
         }
     }
@@ -444,7 +445,8 @@ class FoldPlannerTest {
                         images,
                         images,
                         CopyCheckStatus.OFF,
-                        /* hasDenoiser= */ false));
+                        /* hasDenoiser= */ false,
+                        0));
     }
 
     void presentStateOnly(SiteId site, ParticipationState state) {

@@ -69,7 +69,7 @@ class MedianNormClipperTest {
     private void add(Status status, Double... norms) {
         var folded = new Contribution(norms.length, norms.length, 0, List.of(norms));
         var member = new Member(
-                status, 1, CopyCheckStatus.OFF, 1, false, 0, 0, 0, new TreeMap<>(), Contribution.NONE, folded);
+                status, 1, CopyCheckStatus.OFF, 1, false, 0, 0, 0, 0, new TreeMap<>(), Contribution.NONE, folded);
         members.put(new SiteId("site-" + members.size()), member);
     }
 

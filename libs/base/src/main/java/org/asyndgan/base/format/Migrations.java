@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -32,6 +33,7 @@ public final class Migrations {
             Map.entry("image.mapping", "PIECEWISE_LINEAR"),
             Map.entry("image.resampling", "LINEAR"),
             Map.entry("image.dicomUnits", "IGNORED"),
+            Map.entry("draft.minSteps", 0L),
             Map.entry("draft.guidance", 1.6),
             Map.entry("draft.guidanceScope", "ALL_LEVELS"),
             Map.entry("draft.coupling", "LAYOUT"),
@@ -50,6 +52,11 @@ public final class Migrations {
 
     /** The trainings of formats 1 and 2 are checked only at their end, and so lack the fields of the probes. */
     private static final String NEXT_PROBE = "nextProbe";
+
+    /** Only the members in the generator's state have this field. Formats 1 and 2 lack their kept steps. */
+    private static final String HAS_DENOISER = "hasDenoiser";
+
+    private static final String KEPT_STEPS = "keptSteps";
 
     private static final Pattern LOGGED_WARNING = Pattern.compile(" Telemetry DatasetWarning .*?reason=(.*)");
 
@@ -166,7 +173,7 @@ public final class Migrations {
 
     /** Returns the state of a worker's snapshot, as JSON. A damaged one stays as it is, for its reader to report. */
     public static String snapshotState(String stored) {
-        if (!stored.contains(STYLE_SCORES) && !stored.contains(CHECKPOINTS)) {
+        if (Stream.of(STYLE_SCORES, CHECKPOINTS, HAS_DENOISER).noneMatch(stored::contains)) {
             return stored;
         }
         try {
@@ -181,6 +188,14 @@ public final class Migrations {
                     && training.has(CHECKPOINTS)
                     && !training.has(NEXT_PROBE)) {
                 training.put(NEXT_PROBE, Long.MAX_VALUE).put("hasLastProbeFailed", false);
+                return state.toString();
+            }
+            if (stored.contains(HAS_DENOISER)) {
+                for (JsonNode member : state.at("/run/members")) {
+                    if (member instanceof ObjectNode fields && !fields.has(KEPT_STEPS)) {
+                        fields.put(KEPT_STEPS, 0);
+                    }
+                }
                 return state.toString();
             }
             return stored;

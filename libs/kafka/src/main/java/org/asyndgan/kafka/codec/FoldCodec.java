@@ -76,7 +76,8 @@ record FoldCodec() implements Codec<FoldRecord, FoldMessage> {
                 change.images(),
                 CopyCheckField.valueOf(change.copyCheck().name()),
                 change.masksEnd(),
-                change.hasDenoiser());
+                change.hasDenoiser(),
+                change.keptSteps());
     }
 
     private static BatchIdField field(BatchId batch) {
@@ -105,7 +106,8 @@ record FoldCodec() implements Codec<FoldRecord, FoldMessage> {
                 (int) Fields.atLeast(0, "images", member.getImages()),
                 CopyCheckStatus.valueOf(member.getCopyCheck().name()),
                 Fields.atLeast(0, "masksEnd", member.getMasksEnd()),
-                member.getHasDenoiser());
+                member.getHasDenoiser(),
+                (int) Fields.atLeast(0, "keptSteps", member.getKeptSteps()));
     }
 
     private static BatchId value(BatchIdField batch) {

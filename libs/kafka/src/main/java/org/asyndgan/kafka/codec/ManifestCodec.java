@@ -21,7 +21,8 @@ record ManifestCodec(SiteId site) implements Codec<SiteManifest, ManifestMessage
                 manifest.masks(),
                 CopyCheckField.valueOf(manifest.copyCheck().name()),
                 manifest.hasDenoiser(),
-                manifest.participation().trainingPercent());
+                manifest.participation().trainingPercent(),
+                manifest.keptSteps());
     }
 
     @Override
@@ -36,7 +37,8 @@ record ManifestCodec(SiteId site) implements Codec<SiteManifest, ManifestMessage
                 message.getImages(),
                 message.getMasks(),
                 CopyCheckStatus.valueOf(message.getCopyCheck().name()),
-                message.getHasDenoiser());
+                message.getHasDenoiser(),
+                (int) Fields.atLeast(0, "keptSteps", message.getKeptSteps()));
     }
 
     @Override

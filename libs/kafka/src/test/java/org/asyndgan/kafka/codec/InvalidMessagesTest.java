@@ -179,10 +179,11 @@ class InvalidMessagesTest {
     void manifests() {
         var manifest = new Sample(
                 TOPICS.sites(MERCY),
-                new ManifestMessage("s", ParticipationField.JOINED, "", 1, 1, CopyCheckField.OFF, false, 0));
+                new ManifestMessage("s", ParticipationField.JOINED, "", 1, 1, CopyCheckField.OFF, false, 0, 0));
 
         manifest.refuses("images", 0, "claims 0 images");
         manifest.refuses("images", Integer.MAX_VALUE, "claims 2147483647 images and 1 masks");
+        manifest.refuses("keptSteps", -1, "keptSteps");
         manifest.refuses("session", "s".repeat(201), "longer than 200 characters");
     }
 

@@ -320,7 +320,8 @@ class RoundTripIT {
                         images,
                         2 * images,
                         List.of(CopyCheckStatus.values()).get(images % 3),
-                        images % 2 == 0));
+                        images % 2 == 0,
+                        100 * images));
     }
 
     @Provide
@@ -377,7 +378,8 @@ class RoundTripIT {
                                 7,
                                 List.of(CopyCheckStatus.values()).get((int) (number % 3)),
                                 number,
-                                number % 2 == 0)),
+                                number % 2 == 0,
+                                300)),
                         List.of(new BatchId(MERCY, number), new BatchId(new SiteId("a"), 1)),
                         Map.of(MERCY, number, new SiteId("st-mary"), 0L),
                         ~number,

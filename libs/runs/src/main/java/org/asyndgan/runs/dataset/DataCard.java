@@ -108,9 +108,9 @@ public record DataCard(
         SampleOrigin origin = first.origin();
         return first.count() + " synthetic images with their masks."
                 + (run.geometry().asksForVolumes() ? " They are the slices of " + count(cases, "volume") + "." : "")
-                + " The generator was trained for " + first.generatedBy().step()
-                + " steps" + (origin.denoisers() > 0 ? ", first on the draft and then" : "")
-                + " against the discriminators of "
+                + " The generator " + (origin.denoisers() > 0 ? "first learnt its draft, and was then" : "was")
+                + " trained for " + (first.generatedBy().step() - run.draftSteps())
+                + " steps against the discriminators of "
                 + count(origin.sites(), "site") + ", which did not share any real images. " + origin.generator()
                 + (origin.denoisers() > 0 && !run.draft().unchecked() ? STYLE_CHECK : "")
                 + origin.styleWarnings(run).stream()

@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import org.asyndgan.base.DiskSpace;
 import org.asyndgan.base.ErrorCode;
 import org.asyndgan.base.FloatTensor;
@@ -14,6 +15,7 @@ import org.asyndgan.imaging.prepared.CaseMemory;
 import org.asyndgan.nn.backend.Engine;
 import org.asyndgan.nn.backend.MemoryEstimate;
 import org.asyndgan.nn.kernel.Threads;
+import org.asyndgan.protocol.DraftLength;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.segmentation.algorithm.SampleFile;
 import org.asyndgan.unet.RoundSchedule;
@@ -48,22 +50,43 @@ public record RunCost(RunSettings run, DataProfile data) {
      * @param baselines the number of U-Nets on real images
      */
     public List<String> describe(int baselines) {
-        List<Part> parts = parts(baselines);
-        double seconds = parts.stream().mapToDouble(Part::seconds).sum();
+        List<Part> parts = parts(baselines, 1);
+        double seconds = secondsOf(parts);
+        String longest = WorkTime.describe(seconds);
+        String shortest = WorkTime.describe(shortestSeconds(baselines));
         List<String> lines = new ArrayList<>();
-        lines.add("On this machine the run takes " + WorkTime.describe(seconds) + ", with about "
+        lines.add("On this machine the run takes " + longest + ", with about "
                 + gibibytes(memoryBytes(Threads.networksAtOnce())) + " of memory and " + gibibytes(diskBytes())
                 + " of disk space."
+                + (shortest.equals(longest)
+                        ? ""
+                        : " If the guards stop the denoisers early, it may take only " + shortest + ".")
                 + " These flags shorten its parts, but fewer steps or images can lower the quality:");
         parts.stream().filter(part -> part.seconds() > 0).forEach(part -> lines.add(part.line(seconds)));
         return lines;
     }
 
-    private List<Part> parts(int baselines) {
+    /** The time with the shortest draft. A denoiser stops about halfway between its kept and its planned steps. */
+    private double shortestSeconds(int baselines) {
+        long draft = DraftLength.of(run, 1, 0);
+        if (draft == run.draftSteps()) {
+            return secondsOf(parts(baselines, 1));
+        }
+        RunSettings shortened = run.with(Map.of("draft.steps", draft, "steps", run.steps() - run.draftSteps() + draft));
+        return secondsOf(new RunCost(shortened, data).parts(baselines, (1 + (double) draft / run.draftSteps()) / 2));
+    }
+
+    private static double secondsOf(List<Part> parts) {
+        return parts.stream().mapToDouble(Part::seconds).sum();
+    }
+
+    /** @param trainedShare of the denoisers' planned steps */
+    private List<Part> parts(int baselines, double trainedShare) {
         var time = new WorkTime(run);
         int atOnce = Engine.networksAtOnce();
-        double denoisers =
-                RunPlanner.denoiserSteps(run, data).mapToDouble(time::denoiser).sum();
+        double denoisers = RunPlanner.denoiserSteps(run, data)
+                .mapToDouble(steps -> time.denoiser(Math.round(trainedShare * steps)))
+                .sum();
         long steps = run.segmentation().steps();
         long ofRounds = run.hasRounds()
                 ? data.trainingSites() * (steps + RoundSchedule.of(run).steps())

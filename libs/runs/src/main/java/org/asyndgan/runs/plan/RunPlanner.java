@@ -21,6 +21,7 @@ import org.asyndgan.imaging.problem.Warning;
 import org.asyndgan.imaging.problem.WarningCode;
 import org.asyndgan.networks.RunNetworks;
 import org.asyndgan.nn.diffusion.Denoiser;
+import org.asyndgan.protocol.DraftLength;
 import org.asyndgan.protocol.FoldMode;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.SiteWeighting;
@@ -51,9 +52,6 @@ public record RunPlanner(Preset preset, Map<String, Object> overrides) {
 
     /** The smallest size that the sites' default policy allows. */
     private static final int MIN_DRAFT_SIZE = 32;
-
-    /** The draft needs about this many answers for each step of the denoisers, to draw what those have learnt. */
-    private static final double ANSWERS_PER_DENOISER_STEP = 0.6;
 
     /** A preset's U-Net suits up to this many training patients. Beyond, its steps grow in proportion. */
     private static final double PATIENTS_PER_PRESET = 50;
@@ -160,13 +158,12 @@ public record RunPlanner(Preset preset, Map<String, Object> overrides) {
             return choose(run, "steps", (preset == Preset.DEFAULT ? Preset.PAPER.settings() : standard).steps());
         }
         int denoisers = denoisers(run, data);
-        double lengthening = draftLengthening(run, data);
         long refinerSteps = standard.steps() - standard.draft().steps();
-        long answers =
-                Math.round(standard.draft().steps() * Math.max(lengthening, (double) denoisers / DENOISERS_PER_PRESET));
-        // The draft network trains on each answer separately, so it learns as much in either mode.
-        long draftSteps =
-                Math.max(answers, MIN_ANSWERS_PER_DENOISER * denoisers) / answersPerStep(run, Math.max(1, denoisers));
+        long draftSteps = draftSteps(run, denoisers, draftLengthening(run, data));
+        long minSteps = draftSteps(run, denoisers, 1);
+        if (minSteps < draftSteps && !fixed().containsKey("steps") && !fixed().containsKey("draft.steps")) {
+            run = choose(run, "draft.minSteps", minSteps);
+        }
         RunSettings drafted = choose(run, "draft.steps", Math.min(draftSteps, run.steps() / 2));
         // An override of 0 asks for a sixth of the usual total.
         long planned = drafted.draft().steps() > 0 ? drafted.draft().steps() : draftSteps;
@@ -174,10 +171,17 @@ public record RunPlanner(Preset preset, Map<String, Object> overrides) {
         return choose(drafted, "steps", planned + refinerSteps);
     }
 
+    private long draftSteps(RunSettings run, int denoisers, double lengthening) {
+        long answers = Math.round(
+                preset.settings().draft().steps() * Math.max(lengthening, (double) denoisers / DENOISERS_PER_PRESET));
+        // The draft network trains on each answer separately, so it learns as much in either mode.
+        return Math.max(answers, MIN_ANSWERS_PER_DENOISER * denoisers) / run.answersPerStep(Math.max(1, denoisers));
+    }
+
     private double draftLengthening(RunSettings run, DataProfile data) {
         long denoiserSteps = denoiserSteps(run, data).sum();
         return lengthening(
-                ANSWERS_PER_DENOISER_STEP
+                DraftLength.ANSWERS_PER_DENOISER_STEP
                         * denoiserSteps
                         / preset.settings().draft().steps(),
                 MAX_DRAFT_LENGTHENING);
@@ -198,7 +202,7 @@ public record RunPlanner(Preset preset, Map<String, Object> overrides) {
     /** How often the discriminators see each pixel of the real images. */
     private static double discriminatorEpochs(RunSettings run, DataProfile data) {
         long steps = run.steps() - run.draftSteps();
-        double seen = (double) steps * run.batchSize() * answersPerStep(run, data.trainingSites());
+        double seen = (double) steps * run.batchSize() * run.answersPerStep(data.trainingSites());
         double patchesPerImage =
                 Math.pow((double) run.image().size() / run.geometry().patchSize(), 2);
         return seen / patchesPerImage / data.trainingImages() / run.image().views();
@@ -206,11 +210,6 @@ public record RunPlanner(Preset preset, Map<String, Object> overrides) {
 
     private RunSettings choose(RunSettings run, String path, Object value) {
         return fixed().containsKey(path) ? run : run.with(path, value);
-    }
-
-    /** An async step usually folds one answer. */
-    private static int answersPerStep(RunSettings run, int sites) {
-        return run.mode() == FoldMode.SYNC ? sites : 1;
     }
 
     /** Counts the sites that have enough patients for a denoiser; 0 in a run without a draft. */
@@ -274,10 +273,12 @@ public record RunPlanner(Preset preset, Map<String, Object> overrides) {
             return "Stages: all " + run.steps() + " steps train the generator, without a draft";
         }
         int denoisers = denoisers(run, data);
+        long shortest = DraftLength.of(run, denoisers, 0);
         return "Stages: up to " + denoiserSteps(run, data).max().orElse(0) + " steps (at most "
                 + DenoiserGuard.STEPS_PER_PATIENT
                 + " per patient) for the denoisers at " + denoisers
-                + (denoisers == 1 ? " site, " : " sites, ") + run.draftSteps() + " for a draft of "
+                + (denoisers == 1 ? " site, " : " sites, ") + (shortest < run.draftSteps() ? shortest + " to " : "")
+                + run.draftSteps() + " for a draft of "
                 + run.geometry().draftSize() + " pixels, and " + (run.steps() - run.draftSteps())
                 + " for the refiner";
     }

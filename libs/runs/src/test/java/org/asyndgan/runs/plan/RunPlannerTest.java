@@ -22,6 +22,7 @@ import org.asyndgan.imaging.scan.ScanReading;
 import org.asyndgan.imaging.volume.Plane;
 import org.asyndgan.networks.RunNetworks;
 import org.asyndgan.protocol.CouplingKind;
+import org.asyndgan.protocol.DraftLength;
 import org.asyndgan.protocol.RunSettings;
 import org.asyndgan.protocol.RunSettings.DraftSettings;
 import org.junit.jupiter.api.BeforeAll;
@@ -65,6 +66,7 @@ class RunPlannerTest {
                         .settings()
                         .with("image.classNames", List.of("background", "nucleus"))
                         .with(Map.of("maxStaleness", 18, "draft.steps", answers(), "steps", answers() + 500))
+                        .with("draft.minSteps", 800)
                         .with("segmentation.steps", 20 * nuclei.trainingPatients())
                         .with("discriminator.totalWeight", nuclei.trainingImages())
                         .with(Map.of(
@@ -89,6 +91,7 @@ class RunPlannerTest {
                         64,
                         RunSettings.DEFAULT.draft().pretrained(),
                         answers(),
+                        800,
                         10_000,
                         false,
                         1.6,
@@ -102,7 +105,8 @@ class RunPlannerTest {
     void doublingOneSettingShrinksNoOther(Preset preset) {
         Map<String, Object> before = plan(preset, Map.of()).values();
         List<String> counts = before.keySet().stream()
-                .filter(path -> !path.equals("format"))
+                // A minimum of 0 makes the draft longer.
+                .filter(path -> !path.equals("format") && !path.equals("draft.minSteps"))
                 .filter(path -> before.get(path) instanceof Integer || before.get(path) instanceof Long)
                 .toList();
 
@@ -133,6 +137,7 @@ class RunPlannerTest {
                         64,
                         RunSettings.DEFAULT.draft().pretrained(),
                         6,
+                        0,
                         10_000,
                         false,
                         1.6,
@@ -143,6 +148,7 @@ class RunPlannerTest {
                         128,
                         RunSettings.DEFAULT.draft().pretrained(),
                         Math.max(4000, answers()),
+                        0,
                         50_000,
                         false,
                         1.6,
@@ -153,6 +159,21 @@ class RunPlannerTest {
     @Test
     void refusesAGivenDraftThatLeavesNoneOfAGivenTotal() {
         assertThatThrownBy(() -> plan(Map.of("steps", 12, "draft.steps", 12))).hasMessageContaining("leaves none");
+    }
+
+    @Test
+    void onlyADraftThatFollowsTheDataMayEndEarly() {
+        assertThat(DraftLength.of(plan(Map.of()), 4, 400)).isEqualTo(800);
+        assertThat(DraftLength.of(plan(Map.of()), 4, 2000)).isEqualTo(1200);
+        assertThat(DraftLength.of(plan(Map.of("mode", "SYNC")), 4, 2000)).isEqualTo(300);
+        assertThat(DraftLength.of(plan(Map.of("draft.steps", 3000)), 4, 400)).isEqualTo(3000);
+        assertThat(DraftLength.of(plan(Map.of("steps", 3000)), 4, 400)).isEqualTo(1500);
+    }
+
+    @Test
+    void aSiteReportsRoundedStepsAndOnlyIfTheDraftMayEndEarly() {
+        assertThat(DraftLength.reported(plan(Map.of()), 650)).isEqualTo(700);
+        assertThat(DraftLength.reported(plan(Map.of("draft.steps", 3000)), 650)).isZero();
     }
 
     @Test

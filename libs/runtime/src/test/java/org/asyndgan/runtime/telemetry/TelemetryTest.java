@@ -77,7 +77,7 @@ class TelemetryTest {
     @Test
     void countsTheEventsThatItDoesNotLog() {
         for (int step = 1; step <= 7; step++) {
-            telemetry.event(ANSWERED).publishing(new Stepped(step)).emit();
+            telemetry.event(ANSWERED).publishing(new Stepped(step, 0)).emit();
         }
 
         assertThat(published).hasSize(7);

@@ -155,7 +155,7 @@ class ReferenceStepTest {
                 site.masks().all().forEach(log.of(site.id()).masks::add);
                 log.of(site.id())
                         .manifests
-                        .add(site.masks().manifest("session", Participation.JOINED, CopyCheckStatus.OFF, false));
+                        .add(site.masks().manifest("session", Participation.JOINED, CopyCheckStatus.OFF, false, 0));
             }
             var loop = new GeneratorLoop(
                     generator,

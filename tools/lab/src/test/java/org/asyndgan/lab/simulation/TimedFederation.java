@@ -84,7 +84,7 @@ final class TimedFederation {
         log.of(site.id())
                 .manifests
                 .add(new SiteManifest(
-                        site.id(), "s", state, site.images(), site.images(), copyCheck, /* hasDenoiser= */ false));
+                        site.id(), "s", state, site.images(), site.images(), copyCheck, /* hasDenoiser= */ false, 0));
     }
 
     /** The site answers nothing more until this time. */

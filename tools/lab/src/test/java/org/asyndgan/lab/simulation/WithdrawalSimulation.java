@@ -68,8 +68,8 @@ class WithdrawalSimulation {
     @CsvSource({"DECLINED, NO_ALARM, false", "DECLINED, ALARM, false", "PAUSED, ALARM, true", "LEFT, ALARM, true"})
     void leavesOutASiteThatDeclinesOrStopsWithAnAlarm(
             ParticipationState state, CopyCheckStatus check, boolean isAlarm) {
-        var stateOnly =
-                new SiteManifest(MERCY.id(), "s", new Participation(state, ""), 0, 0, check, /* hasDenoiser= */ false);
+        var stateOnly = new SiteManifest(
+                MERCY.id(), "s", new Participation(state, ""), 0, 0, check, /* hasDenoiser= */ false, 0);
         federation.log.of(MERCY.id()).manifests.add(stateOnly);
 
         assertUnusedUntilTheEnd();
