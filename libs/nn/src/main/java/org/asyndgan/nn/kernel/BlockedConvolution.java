@@ -276,6 +276,8 @@ final class BlockedConvolution implements ConvolutionKernel, AutoCloseable {
         private final long[] padding;
 
         Plan(ConvolutionShape shape) {
+            // oneDNN plans for the calling thread's count, and its cache passes the result on to all other threads.
+            NativeLibrary.ops();
             long[] x = shape.ofInput();
             Pair kernel = shape.kernel();
             long[] w = {shape.outputs(), shape.inputs(), kernel.down(), kernel.across()};

@@ -4,9 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
 import org.asyndgan.base.FloatTensor;
 import org.asyndgan.nn.architecture.UNet;
 import org.asyndgan.nn.backend.Engine;
+import org.asyndgan.nn.diffusion.BodyMeans;
+import org.asyndgan.nn.diffusion.Denoiser;
+import org.asyndgan.nn.diffusion.DenoisingNetwork;
+import org.asyndgan.nn.diffusion.NoisyBatch;
 import org.asyndgan.nn.kernel.Threads;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -46,6 +51,34 @@ class DeterminismTest {
             Engine.useThreads(threads);
 
             assertThat(TrainingRun.hashCodes()).isEqualTo(OtherProcess.run(threads, List.of(), TrainingRun.class));
+        } finally {
+            Engine.useThreads(usual);
+        }
+    }
+
+    /** A plan for all cores would enter oneDNN's cache, and crash the second network with AVX2. No other test has this shape. */
+    @Test
+    void aNewThreadPlansItsConvolutionsForTheEnginesThreads() {
+        NoisyBatch batch = NoisyBatch.ofMeans(
+                FloatTensor.zeros(7, 2, 32, 32),
+                FloatTensor.zeros(7, 3, 32, 32),
+                new int[7],
+                new BodyMeans(FloatTensor.zeros(BodyMeans.REGIONS, 1), false, false));
+        FloatTensor target = FloatTensor.generate(Math::sin, 7, 1, 32, 32);
+        FloatTensor weights = FloatTensor.generate(_ -> 1, 7, 1, 32, 32);
+        int usual = Threads.count();
+        Engine.useThreads(1);
+        try (var first = new DenoisingNetwork(new Denoiser(1, 1, 1), 0);
+                var second = new DenoisingNetwork(new Denoiser(1, 1, 1), 0);
+                var newThread = Executors.newSingleThreadExecutor()) {
+            // Allocating the native weights would prepare the new thread.
+            first.denoise(batch);
+            CompletableFuture.runAsync(() -> first.accumulateGradients(batch, target, weights), newThread)
+                    .join();
+            second.accumulateGradients(batch, target, weights);
+
+            assertThat(second.parameters().gradients())
+                    .isEqualTo(first.parameters().gradients());
         } finally {
             Engine.useThreads(usual);
         }
