@@ -342,8 +342,7 @@ public final class LocalRun {
         List<String> warnings = recorder.writeReport(folder, scores, rounds, samples, intensities, alarms)
                 .alarms();
         warnings.forEach(screen::note);
-        return new RunOutcome(
-                folder, scores, warnings.size(), rounds.validation().isPoor());
+        return new RunOutcome(folder, scores, warnings.size(), rounds.validation());
     }
 
     /** If the sites have reported no comparison, as without rounds, this process stores its own where {@code generate} finds them. */

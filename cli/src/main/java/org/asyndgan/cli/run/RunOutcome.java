@@ -12,6 +12,7 @@ import org.asyndgan.runs.dataset.SyntheticFolder;
 import org.asyndgan.runs.plan.RunFolder;
 import org.asyndgan.runs.report.HealthyPatients;
 import org.asyndgan.runs.report.ScoreColumns;
+import org.asyndgan.segmentation.algorithm.DatasetValidation;
 import org.asyndgan.segmentation.evaluation.TextTable;
 import org.asyndgan.segmentation.evaluation.Utility;
 import org.asyndgan.unet.TrainingSet;
@@ -25,19 +26,17 @@ import org.asyndgan.unet.dice.SurfaceScore;
  *
  * @param scores starting with that of the U-Net on the synthetic images
  * @param warnings the number of warnings that were printed before
- * @param isPoor whether the sites have found the data set poor
  */
-public record RunOutcome(RunFolder folder, List<UNetScore> scores, int warnings, boolean isPoor) {
+public record RunOutcome(RunFolder folder, List<UNetScore> scores, int warnings, DatasetValidation validation) {
 
     /** Returns the lines, with a last suggestion that suits the command. */
     List<String> lines(boolean isDemo) {
         List<String> lines = new ArrayList<>(scoreLines());
         new HealthyPatients(scores).summary().ifPresent(lines::add);
-        if (warnings > 0) {
-            lines.add("Read the " + (warnings == 1 ? "warning" : warnings + " warnings")
-                    + " above before you use the data set.");
-        }
         var dataset = new RunDataset(folder);
+        String verdict = dataset.hasCopies() ? "The data set is withheld." : verdict();
+        String counted = warnings == 1 ? "warning" : warnings + " warnings";
+        lines.add(warnings == 0 ? verdict : verdict + " Read the " + counted + " above.");
         if (dataset.hasCopies()) {
             lines.add("The report, with pictures, is " + shown(folder.report()));
             return lines;
@@ -56,7 +55,7 @@ public record RunOutcome(RunFolder folder, List<UNetScore> scores, int warnings,
         lines.add(
                 row("", "  --data " + (isDemo ? "samples/nuclei/tissue" : "SITE" + labelMap()) + " --out evaluation"));
         lines.add(row("segment with it", "./asyndgan segment --weights evaluation --predict DIR --out masks"));
-        if (isPoor) {
+        if (validation.isPoor()) {
             lines.add("The data set is poor for most sites, so do not train another network on it alone.");
         } else if (isDemo) {
             lines.add(row("train on your images", "./asyndgan train --data DIR --run first (docs/tutorial.md)"));
@@ -67,6 +66,15 @@ public record RunOutcome(RunFolder folder, List<UNetScore> scores, int warnings,
             }
         }
         return lines;
+    }
+
+    private String verdict() {
+        return switch (validation.verdict()) {
+            case VALIDATED ->
+                "The sites have validated the data set" + (validation.isValidated() ? "." : " only in part.");
+            case UNVALIDATED -> "The data set is UNVALIDATED.";
+            case POOR -> "The data set is POOR.";
+        };
     }
 
     /** The run's label map, or a placeholder if it depends on the site. */

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -14,10 +15,12 @@ import java.util.TreeMap;
 import java.util.function.ToDoubleFunction;
 import org.asyndgan.imaging.image.VoxelCentres.LengthUnit;
 import org.asyndgan.protocol.RunSettings;
+import org.asyndgan.protocol.SiteScore;
 import org.asyndgan.runs.dataset.TestSamples;
 import org.asyndgan.runs.plan.LocalSettings;
 import org.asyndgan.runs.plan.RunFolder;
 import org.asyndgan.runs.plan.Scoring;
+import org.asyndgan.segmentation.algorithm.DatasetValidation;
 import org.asyndgan.unet.TrainingSet;
 import org.asyndgan.unet.TrainingSet.Kind;
 import org.asyndgan.unet.UNetScore;
@@ -42,7 +45,7 @@ class RunOutcomeTest {
             scores.add(uNet(set, site -> site.equals(set.owner()) ? 0.9 : elsewhere));
         }
 
-        List<String> lines = new RunOutcome(DEMO, scores, 2, /* isPoor= */ false).lines(/* isDemo= */ true);
+        List<String> lines = new RunOutcome(DEMO, scores, 2, DatasetValidation.NONE).lines(/* isDemo= */ true);
 
         assertThat(lines).hasSizeLessThanOrEqualTo(15).allMatch(line -> line.length() <= 100);
         assertThat(String.join("\n", lines))
@@ -53,7 +56,7 @@ class RunOutcomeTest {
                         "all real images         0.850",
                         "one site's real images  0.300 to 0.450",
                         "own patients, its real images give 0.900 on average, and the synthetic ones 0.800",
-                        "2 warnings",
+                        "The data set is UNVALIDATED. Read the 2 warnings",
                         " runs/demo/synthetic",
                         " runs/demo/report.html",
                         "./asyndgan evaluate --synthetic runs/demo/synthetic ",
@@ -62,8 +65,27 @@ class RunOutcomeTest {
     }
 
     @Test
+    void saysWhetherEverySiteHasValidatedTheDataSet() {
+        List<UNetScore> scores = List.of(uNet(TrainingSet.ASYNDGAN, _ -> 0.8));
+
+        assertThat(new RunOutcome(DEMO, scores, 0, validationWith(0.8, 0.8, 0.8)).lines(/* isDemo= */ true))
+                .contains("The sites have validated the data set.");
+        assertThat(new RunOutcome(DEMO, scores, 1, validationWith(0.8, 0.8, 0.2)).lines(/* isDemo= */ true))
+                .contains("The sites have validated the data set only in part. Read the warning above.");
+    }
+
+    /** Each site's own images give 0.9. */
+    private static DatasetValidation validationWith(double... dice) {
+        Map<String, SiteScore> scores = new HashMap<>();
+        for (double own : dice) {
+            scores.put(SITES.get(scores.size()), new SiteScore(own, 0.9, /* optimistic= */ false, List.of()));
+        }
+        return new DatasetValidation(scores, Map.of(), dice.length);
+    }
+
+    @Test
     void namesNoBaselineThatWasNotTrained() {
-        var outcome = new RunOutcome(DEMO, List.of(uNet(TrainingSet.ASYNDGAN, site -> 0.8)), 0, /* isPoor= */ false);
+        var outcome = new RunOutcome(DEMO, List.of(uNet(TrainingSet.ASYNDGAN, site -> 0.8)), 0, DatasetValidation.NONE);
 
         assertThat(String.join("\n", outcome.lines(/* isDemo= */ true))).doesNotContain("real images", "warning");
     }
@@ -71,8 +93,9 @@ class RunOutcomeTest {
     @Test
     void advisesToEvaluateWithWeightsOnlyIfThereIsAFinalModel() {
         UNetScore synthetic = uNet(TrainingSet.ASYNDGAN, _ -> 0.8);
-        var without = new RunOutcome(DEMO, List.of(synthetic), 0, /* isPoor= */ false);
-        var with = new RunOutcome(DEMO, List.of(synthetic, uNet(TrainingSet.FINAL, _ -> 0.8)), 0, /* isPoor= */ false);
+        var without = new RunOutcome(DEMO, List.of(synthetic), 0, DatasetValidation.NONE);
+        var with =
+                new RunOutcome(DEMO, List.of(synthetic, uNet(TrainingSet.FINAL, _ -> 0.8)), 0, DatasetValidation.NONE);
 
         assertThat(without.lines(/* isDemo= */ true)).anyMatch(line -> line.endsWith("runs/demo/synthetic \\"));
         assertThat(with.lines(/* isDemo= */ true))
@@ -85,7 +108,7 @@ class RunOutcomeTest {
         var run = new RunFolder(folder);
         run.keep(RunSettings.DEFAULT, new LocalSettings("data", List.of(), Scoring.SYNTHETIC_ONLY, Map.of()));
         TestSamples.export(folder, TestSamples.PICTURES, 1);
-        var outcome = new RunOutcome(run, List.of(uNet(TrainingSet.ASYNDGAN, _ -> 0.8)), 0, /* isPoor= */ false);
+        var outcome = new RunOutcome(run, List.of(uNet(TrainingSet.ASYNDGAN, _ -> 0.8)), 0, DatasetValidation.NONE);
 
         assertThat(outcome.lines(/* isDemo= */ false).getLast()).contains("nnUNetv2_train");
     }
@@ -94,10 +117,10 @@ class RunOutcomeTest {
     void doesNotAdviseNnUNetForAPoorDataSet(@TempDir Path folder) {
         var run = new RunFolder(folder);
         run.keep(RunSettings.DEFAULT, new LocalSettings("data", List.of(), Scoring.SYNTHETIC_ONLY, Map.of()));
-        var outcome = new RunOutcome(run, List.of(uNet(TrainingSet.ASYNDGAN, site -> 0.2)), 1, /* isPoor= */ true);
+        var outcome = new RunOutcome(run, List.of(uNet(TrainingSet.ASYNDGAN, site -> 0.2)), 1, validationWith(0.2));
 
         assertThat(String.join("\n", outcome.lines(/* isDemo= */ false)))
-                .contains("poor", "./asyndgan evaluate")
+                .contains("is POOR.", "./asyndgan evaluate")
                 .doesNotContain("nnU");
     }
 
@@ -105,10 +128,10 @@ class RunOutcomeTest {
     void neitherNamesNorRecommendsADataSetWithCopies(@TempDir Path folder) throws IOException {
         var run = new RunFolder(folder);
         Files.createDirectory(run.copies());
-        var outcome = new RunOutcome(run, List.of(uNet(TrainingSet.ASYNDGAN, _ -> 0.8)), 1, /* isPoor= */ false);
+        var outcome = new RunOutcome(run, List.of(uNet(TrainingSet.ASYNDGAN, _ -> 0.8)), 1, DatasetValidation.NONE);
 
         assertThat(String.join("\n", outcome.lines(/* isDemo= */ false)))
-                .contains("0.800", "report.html")
+                .contains("0.800", "withheld", "report.html")
                 .doesNotContain("data set is in", "--synthetic", "nnU");
     }
 
