@@ -71,6 +71,21 @@ class DraftAnswersTest {
     }
 
     @Test
+    void reportsItsKeptStepsRoundedUpAndOnlyIfTheRunAsks() {
+        start();
+        assertThat(log.of(MERCY).manifests.all().getLast().keptSteps()).isZero();
+
+        run = run.with("draft.minSteps", 5);
+        log = new MemoryLog(this::write);
+        snapshots = new MemorySnapshots();
+        journal = "other";
+        training = Optional.empty();
+        start();
+
+        assertThat(log.of(MERCY).manifests.all().getLast().keptSteps()).isEqualTo(100);
+    }
+
+    @Test
     void answersWithTheDenoisedImageAndAnEmptyReport() {
         SiteLoop loop = start();
         send(draft(9));
