@@ -106,10 +106,13 @@ public record DataCard(
 
     private String summary() {
         SampleOrigin origin = first.origin();
+        long steps = first.generatedBy().step();
         return first.count() + " synthetic images with their masks."
                 + (run.geometry().asksForVolumes() ? " They are the slices of " + count(cases, "volume") + "." : "")
-                + " The generator " + (origin.denoisers() > 0 ? "first learnt its draft, and was then" : "was")
-                + " trained for " + (first.generatedBy().step() - run.draftSteps())
+                + (origin.denoisers() > 0
+                        ? " The generator first learnt its draft, and was then trained for "
+                                + Math.max(0, steps - run.draftSteps())
+                        : " The generator was trained for " + steps)
                 + " steps against the discriminators of "
                 + count(origin.sites(), "site") + ", which did not share any real images. " + origin.generator()
                 + (origin.denoisers() > 0 && !run.draft().unchecked() ? STYLE_CHECK : "")
