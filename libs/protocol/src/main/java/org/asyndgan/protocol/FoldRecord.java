@@ -9,7 +9,8 @@ import java.util.TreeMap;
  * A journal record with every decision of one step. Together with the gradients that it references, it determines the
  * generator's next state, during training and replay.
  *
- * @param made version after the record; the step is incremented if anything was folded
+ * @param made version after the record; the step advances if anything was folded, and may skip ahead at the
+ *     {@linkplain DraftLength end of the draft}
  * @param folds the applied gradients, in the order of backpropagation
  * @param drops batches that are closed without a gradient
  * @param members sites whose status, copy check or denoiser changes

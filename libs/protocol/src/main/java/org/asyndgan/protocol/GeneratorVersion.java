@@ -5,7 +5,8 @@ package org.asyndgan.protocol;
  *
  * @param epoch starts at 1 and is incremented by each restart that cannot replay the log, so that a repeated step
  *     number is never confused with the lost one
- * @param step optimiser steps since the run started; 0 is the initial weights
+ * @param step optimiser steps since the run started, including those that the draft has {@linkplain DraftLength skipped}; 0 is
+ *     the initial weights
  */
 public record GeneratorVersion(int epoch, long step) {
 
