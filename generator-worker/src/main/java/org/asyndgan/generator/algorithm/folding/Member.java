@@ -17,7 +17,7 @@ import org.asyndgan.protocol.RunStage;
  * @param copyCheck the combination of all copy check statuses that the site has reported in this run
  * @param masksEnd offset after the site's last mask that is used for training
  * @param hasDenoiser whether it answers draft batches
- * @param keptSteps the most that it has reported for its denoiser, so that the draft's end never moves before the current step
+ * @param keptSteps the most that it has reported for its denoiser, so that it cannot take a report back
  * @param since step at which it first joined
  * @param until if its status does not allow the use of its masks, the last step at which it did
  * @param nextSequence number of its next batch
